@@ -28,6 +28,7 @@ struct NodeError: Error, CustomStringConvertible {
     switch error {
     case let error as NodeError: self = error
     case let error as StartupError: self.init("\(error)", status: error.isCausedBySettings ? .badOption : .badData)
+    case StorageError.failed(let cause as LogFileError): self.init(cause)
     case LogFileError.inUse, StorageError.failed: self.init("\(error)")
     case LogFileError.otherNode: self.init("\(error); check --id and --data", status: .badOption)
     case is LogFileError, is DataLossError: self.init("\(error)", status: .badData)

@@ -25,7 +25,7 @@ import RaftServer
 
   @Option(help: "Start this many nodes on this machine, each as a process, and keep them running.") var nodes: Int?
   @Option(help: "Start one node with this id.", transform: node) var id: NodeID?
-  @Option(help: "The initial members, as 1=HOST:PORT,2=HOST:PORT. Give every node the same list.") var members: String?
+  @Option(help: "The initial members, as 1=HOST:PORT,2=HOST:PORT. Give every node the same list, and start them all.") var members: String?
   @Option(help: "Join a running cluster: listen at HOST:PORT and wait to be added.") var join: String?
   @Option(help: "Serve HTTP clients at HOST:PORT. (default: 127.0.0.1, at the node's port plus 100)") var clients: String?
   @Option(help: "Let fastraft attach observe this node at HOST:PORT. (default: off)") var observers: String?
@@ -181,7 +181,8 @@ import RaftServer
     if classic { options.append("--classic") }
     if fast { options.append("--fast") }
     if let logBytes { options += ["--log-bytes", "\(logBytes)"] }
-    try await Supervisor(cluster: cluster, options: options, hasMoved: moved, faults: faultAPI(beside: ":\(cluster.port)")).run()
+    let faults: FaultAPI? = try faultAPI(beside: ":\(cluster.port)")
+    try await Supervisor(cluster: cluster, options: options, isNew: isNew, hasMoved: moved, faults: faults).run()
   }
 
   func faultAPI(beside address: String) throws -> FaultAPI? {

@@ -24,7 +24,10 @@ struct OfflineBackup {
       defer { unlink(path) }
       throw NodeError.system(path)
     }
-    print("wrote \(path) from a log that ends at index \(log.lastIndex()) in term \(try log.term(at: log.lastIndex()))")
+    let end: String = "index \(log.lastIndex()) in term \(try log.term(at: log.lastIndex()))"
+    print("wrote \(path), \(bytes.count) bytes, from a log that ends at \(end)")
+    // Metadata that cannot be read must not fail a backup.
+    if let stored: StoredCluster = try? StoredCluster(log) { reportLosses(in: stored) }
     let commit: LogIndex = try log.initialState().hardState.commit
     if commit < log.lastIndex() { print("included the log's entries after index \(commit), which this node did not know to be committed") }
     report(try Backup.selfApprovedCommands(in: log), areIncluded: includingSelfApproved)
@@ -46,6 +49,14 @@ struct OfflineBackup {
     if descriptor < 0 { return errno == EACCES }
     defer { close(descriptor) }
     return sync(descriptor) || errno == EINVAL
+  }
+
+  private func reportLosses(in stored: StoredCluster) {
+    if let evidence: String = stored.evidenceOfLoss {
+      print("This directory has lost acknowledged state: \(evidence). Whatever its term, prefer a backup from a node that has lost none.")
+    } else if let voter: NodeID = stored.voterWithLostState {
+      print("Node \(voter) has lost acknowledged state. Whatever the other nodes' terms, this backup may hold the only copy of it.")
+    }
   }
 
   private func report(_ commands: [Backup.SelfApprovedCommand], areIncluded: Bool) {

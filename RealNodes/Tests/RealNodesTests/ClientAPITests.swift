@@ -18,8 +18,11 @@ import Testing
       }
       try #require(try await put("0", "If-Match: *").status == 412)
       let etag = try #require(try await put("1", "If-None-Match: *").headers["etag"])
-      #expect(try await servers.request("GET", 1, "keys/k").headers["etag"] == etag)
-      #expect(try await servers.request("GET", 1, "keys/k", headers: ["If-None-Match: W/\(etag)"]).status == 304)
+      // The tag is that of the bytes that were sent, and not of the text with its newline.
+      let asBytes = "Accept: application/octet-stream"
+      #expect(try await servers.request("GET", 1, "keys/k", headers: [asBytes]).headers["etag"] == etag)
+      #expect(try await servers.request("GET", 1, "keys/k", headers: [asBytes, "If-None-Match: W/\(etag)"]).status == 304)
+      #expect(try await servers.request("GET", 1, "keys/k", headers: ["If-None-Match: \(etag)"]).status == 200)
       for header in ["If-None-Match: *", "If-Match: \"other\"", "If-Match: W/\(etag)"] { #expect(try await put("2", header).status == 412) }
       #expect(try await put("2", "If-Match: 7").status == 400)
       let once = try await put("3", "If-Match: \"x\", \(etag)", "Idempotency-Key: a")
@@ -51,9 +54,17 @@ import Testing
 
   @Test("Queries, content types, invalid requests and the quota") func requests() async throws {
     try await withNode(["--quota-bytes", "100"]) { servers in
-      try await servers.retryUntilOK(1, "keys/a?b=1", put: "plain")
+      try await servers.retryUntilOK(1, "keys/a", put: "plain")
       try await servers.retryUntilOK(1, "keys/a%3Fb=1", put: "escaped")
-      #expect(try await servers.retryUntilOK(1, "keys?x") == #"{"a":"plain","a?b=1":"escaped","first":"value"}"#)
+      for (method, path, name) in [
+        ("PUT", "keys/a?cas=0", "cas"), ("DELETE", "keys/a?recurse", "recurse"), ("GET", "keys?prefix=a&x", "prefix"),
+        ("PUT", "keys/a?", ""),
+        ("GET", "health?serializable=true", "serializable"),
+      ] {
+        let reply = try await servers.request(method, 1, path, "other")
+        #expect(reply.status == 400 && reply.text.contains("unknown parameter \"\(name)\""), "\(path): \(reply.text)")
+      }
+      #expect(try await servers.retryUntilOK(1, "keys") == #"{"a":"plain","a?b=1":"escaped","first":"value"}"#)
       #expect(try await servers.request("GET", 1, "keys").headers["content-type"] == "application/json")
       #expect(try await servers.request("GET", 1, "keys/a").headers["content-type"] == "text/plain; charset=utf-8")
       let large = String(repeating: "v", count: 100)

@@ -25,6 +25,7 @@ import Testing
   @Test("After a copy that a follower accepted and the leader refused, the intact directory still works") func refusedCopy() async throws {
     let servers = try steadyNodes()
     let leader = try await servers.start(1)
+    try await servers.introduce(3)
     try await servers.start(2, mayCampaign: false)
     _ = try await leader.propose([1])
     try files.copyItem(at: servers.directory.appending(path: "2"), to: servers.directory.appending(path: "copy"))
@@ -97,6 +98,7 @@ import Testing
   @Test("A disk image with the original's address does not lock the original out") func diskImage() async throws {
     let servers = try steadyNodes()
     let leader = try await servers.start(1)
+    try await servers.introduce(3)
     let original = try await servers.start(2, mayCampaign: false)
     _ = try await leader.propose([1])
     var image = await original.identity

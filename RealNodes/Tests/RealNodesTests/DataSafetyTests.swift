@@ -140,24 +140,4 @@ import Testing
       for node in 1...2 { try await servers.retryUntilOK(node, "keys/key", put: "value") }
     }
   }
-
-  @Test("A node with writes that all other nodes lost stays apart instead of serving a different history") func divergence() async throws {
-    try await ServerProcesses.with { servers in
-      try await servers.start(1...2)
-      for number in 1...20 { try await servers.retryUntilOK(1, "keys/\(number)", put: "value") }
-      for node in 1...2 { await servers.kill(node) }
-      try files.removeItem(at: servers.data(of: 2))
-      // Node 3 has never connected to node 2, so node 2's data loss cannot be detected until node 1 restarts.
-      try await servers.start(2...3)
-      try await servers.retryUntilOK(3, "keys/other", put: "value")
-      try await servers.retryUntilOK(3, "leader/3", put: "")
-      try await servers.start(1)
-      try await eventually("the refusal") { try await servers.status(of: 1).problem?.contains("founded separately") == true }
-      #expect(try await servers.request("GET", 1, "health").status == 503)
-      await servers.kill(1)
-      let backup = servers.directory.appending(path: "backup")
-      try #require(try await servers.run(["--id", "1", "--data", servers.data(of: 1).path, "--backup", backup.path]).status == 0)
-      #expect(try Data(contentsOf: backup).split(separator: Data("value".utf8)).count == 21)
-    }
-  }
 }

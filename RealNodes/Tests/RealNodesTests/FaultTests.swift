@@ -19,7 +19,7 @@ import Testing
 
   @Test("A node accepts faults only if they are enabled and the token is right, and never kills a process", .hangLimit)
   func faultPort() async throws {
-    let servers = try ServerProcesses(.node)
+    let servers = try ServerProcesses(.node, founderCount: 2)
     do {
       try await servers.start(2)
       await servers.use(["--allow-faults"])
@@ -52,6 +52,7 @@ import Testing
     }
     do {
       let first = try await leader()
+      try await screen.see("new cluster")
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
       try await screen.see(#"(?s)( t\d+ +✓.*){3}"#)
       // A node proposes through the leader until it has heard the offer of moves.

@@ -30,7 +30,6 @@ private struct ForgetfulStorage: ServerStorage {
     let servers = try ServerNodes()
     var config = ServerConfig(id: 1, members: [1: servers.address(of: 1)])
     config.tick = .milliseconds(10)
-    config.startupWaitTicks = 0
     config.requestTimeoutTicks = 3000
     var storage = ForgetfulStorage(lastKept: lastKept)
     try storage.initialize(for: config, at: servers.address(of: 1))

@@ -41,10 +41,50 @@ import Testing
       #expect(try servers.contents(of: servers.data(of: 1)) == before)
       #expect(try await servers.run(options(1, servers) + ["--join", servers.address(of: 2)]).status == 64)
 
-      // These options list the node as the only founder.
-      try await servers.start(1)
+      let founder = try await servers.run(options(1, servers) + ["--members", servers.members(1...1)])
+      #expect(founder.status == 64 && founder.output.contains("was prepared to join a cluster"), "\(founder)")
+      try await servers.start(1, withID: 1)
       #expect(try await servers.status(of: 1).voters.isEmpty)
       #expect(try await servers.run(joiner).output.contains("another process has this log open"))
+    }
+  }
+
+  @Test("Options that contradict a new founder's directory are refused", arguments: [false, true])
+  func contradictions(isRestored: Bool) async throws {
+    try await ServerProcesses.with { servers in
+      let backup = servers.directory.appending(path: "backup")
+      if isRestored {
+        try await servers.start(9, withID: 9, peers: ["--members", servers.members(9...9)])
+        try await servers.retryUntilOK(9, "health")
+        try Data(try await servers.request("GET", 9, "backup").body).write(to: backup)
+      }
+      let members = servers.members(1...3)
+      let preparation = isRestored ? ["--restore", backup.path] : ["--init"]
+      try #require(try await servers.run(options(1, servers) + ["--members", members] + preparation).status == 0)
+      let before = try servers.contents(of: servers.data(of: 1))
+      let corrected = [1, 3].map { members.replacing(servers.address(of: $0), with: servers.address(of: 7)) }
+      let lists = corrected + [servers.members(1...2), servers.members(1...4)]
+      for peers in lists.map({ ["--members", $0] }) + [["--join", servers.address(of: 1)]] {
+        let result = try await servers.run(options(1, servers) + peers)
+        #expect(result.status == 64 && result.output.contains("to found a cluster with --members \(members),"), "\(peers): \(result)")
+      }
+      #expect(try servers.contents(of: servers.data(of: 1)) == before)
+    }
+  }
+
+  @Test("--nodes says when it founds a cluster, and only then") func announcement() async throws {
+    try await ServerProcesses.with { servers in
+      let folder = servers.directory.appending(path: "cluster").path
+      for isNew in [true, false] {
+        let output = servers.directory.appending(path: "\(isNew).txt")
+        let command = [ServerProcesses.Program.node.path, "--nodes", "1", "--port", "\(servers.port)", "--data", folder]
+        let supervisor = try Shell.start(command, log: output)
+        defer { supervisor.terminate() }
+        try await servers.retryUntilOK(1, "health")
+        supervisor.send(SIGTERM)
+        try await eventually("the end") { !supervisor.isRunning }
+        #expect(try String(contentsOf: output, encoding: .utf8).contains("founded a new, empty cluster in \(folder)") == isNew)
+      }
     }
   }
 

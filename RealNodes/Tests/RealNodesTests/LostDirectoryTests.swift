@@ -27,7 +27,12 @@ import Testing
     try await servers.start(1)
     try await servers.retryUntilOK(1, "keys/key", put: "new")
     try await eventually("the refusal") { servers.log(of: 1).contains("connection refused") }
-    for node in 2...3 { #expect(try await servers.retryUntilOK(node, "keys/key") == "old") }
+    for node in 2...3 {
+      #expect(try await servers.retryUntilOK(node, "keys/key") == "old")
+      let known = servers.log(of: node).count
+      try await eventually("another refusal") { servers.log(of: node).dropFirst(known).contains("the peer refused this node") }
+      #expect(!servers.log(of: node).contains("this node keeps its log"), "node 1 has never voted in this cluster")
+    }
   }
 
   @Test("The founder of a restored cluster exits if it is wiped, and stays apart if it is restored again") func restored() async throws {

@@ -1,3 +1,4 @@
+import Foundation
 import RaftServer
 import Testing
 
@@ -49,6 +50,38 @@ import Testing
       #expect(try await servers.request("GET", 2, "health").text.contains("not a member"))
       #expect(try await servers.retryUntilOK(1, "keys/key") == "member")
       #expect(try await servers.request("DELETE", 1, "members/2").status == 404)
+    }
+  }
+
+  @Test("A node that was removed while it was down says so", arguments: [false, true]) func removedWhileDown(hasJoined: Bool) async throws {
+    try await ServerProcesses.with(founderCount: hasJoined ? 2 : 3) { servers in
+      try await servers.start(1...3)
+      try await servers.retryUntilOK(1, "members/3", put: servers.address(of: 3))
+      try await servers.leader()
+      try await servers.stop(3)
+      try await eventually("the removal") { try await servers.request("DELETE", 1, "members/3").status == 404 }
+      try await servers.start(3)
+      try await eventually("the reason") { try await servers.status(of: 3).problem?.contains("not a member") == true }
+
+      try await servers.retryUntilOK(1, "members/3", put: servers.address(of: 3))
+      try await servers.retryUntilOK(3, "health")
+    }
+  }
+
+  @Test("Adding a voter again succeeds only if it takes part") func addedAgain() async throws {
+    try await ServerProcesses.with { servers in
+      try await servers.start(1...3)
+      try await servers.leader()
+      try await servers.retryUntilOK(1, "members/3", put: servers.address(of: 3))
+      await servers.kill(3)
+      try FileManager.default.removeItem(at: servers.data(of: 3))
+      try await servers.start(3, withID: 3)
+      try await servers.leader(of: 1...2)
+      try await eventually("the refusal") {
+        let reply = try await servers.request("PUT", 1, "members/3", servers.address(of: 3))
+        try #require(reply.status != 200)
+        return reply.status == 409 && reply.text.contains("node 3 is already a voter") && reply.text.contains("different data directory")
+      }
     }
   }
 

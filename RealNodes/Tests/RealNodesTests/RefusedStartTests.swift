@@ -57,7 +57,9 @@ import Testing
       let old = ["--data", servers.data(of: 1).path]
       let mistakes: [([String], String)] = [
         (own + old + ["--classic"], "was created without --classic"),
-        (["--id", "1", "--members", servers.members(1...3)] + old, "would found a second cluster"),
+        (["--id", "1", "--members", servers.members(1...3)] + old, "does not add them"),
+        (["--id", "1", "--members", servers.members(1...2)] + old, "does not add them"),
+        (["--id", "1", "--join", servers.address(of: 1)] + old, "cannot join another"),
         (["--id", "2", "--join", servers.address(of: 2)] + old, "check --id and --data"),
         (own + ["--data", servers.directory.path], "holds a cluster from --nodes"), (own + ["--data", log.path], "Not a directory"),
         (["--nodes", "1"] + old, "is the directory of a single node"), (["--nodes", "3"] + new + tls, "--certificate applies only"),

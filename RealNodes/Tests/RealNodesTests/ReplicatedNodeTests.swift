@@ -88,7 +88,8 @@ import Testing
   @Test("reports that a command was not applied when there is no majority") func noMajority() async throws {
     let servers = try ServerNodes { $0.requestTimeoutTicks = 30 }
     let node = try await servers.start(1)
-    await #expect(throws: ServerError.notProposed("there is no leader")) { try await node.propose(command(1)) }
+    let reason = "a new cluster needs all its founders, so this node waits for node 2 and node 3"
+    await #expect(throws: ServerError.notProposed(reason)) { try await node.propose(command(1)) }
     await #expect(throws: ServerError.readUnconfirmed) { try await node.read { $0.commands } }
     await #expect(throws: ServerError.self) { try await node.changeMembership([.remove(3)]) }
     try await servers.end()

@@ -80,18 +80,24 @@ import Testing
       try await servers.start(1)
       try await eventually("the refusal") { try await servers.status(of: 1).problem?.contains("different restores") == true }
       try await servers.start(2)
-      let fresh = try #require(try await write("second").headers["etag"])
-      #expect(try await write("third", "If-Match: \(stale)").status == 412)
-      try await eventually("the other refusal") { servers.log(of: 3).contains("restored from the same backup") }
+      try await eventually("the wait") { try await servers.status(of: 1).problem?.hasSuffix("waits for node 3") == true }
 
       await servers.kill(3)
-      try files.removeItem(at: servers.data(of: 3))
+      try files.moveItem(at: servers.data(of: 3), to: servers.data(of: 13))
       try #require(try await restore(backup, 3, of: 3, servers) == 0)
       try await servers.start(3)
+      let fresh = try #require(try await write("second").headers["etag"])
+      #expect(try await write("third", "If-Match: \(stale)").status == 412)
       #expect(try await servers.retryUntilOK(3, "keys/new") == "second")
       await servers.kill(1)
       try await servers.start(1)
       #expect(try await write("third", "If-Match: \(fresh)").status == 200)
+
+      await servers.kill(3)
+      try files.removeItem(at: servers.data(of: 3))
+      try files.moveItem(at: servers.data(of: 13), to: servers.data(of: 3))
+      try await servers.start(3)
+      try await eventually("the other refusal") { servers.log(of: 3).contains("restored from the same backup") }
     }
   }
 
@@ -102,7 +108,7 @@ import Testing
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort), ("a613b046", PortBlock.fourthCompatibilityClusterPort),
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort),
-      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort),
+      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort), ("c9aaa4f1", PortBlock.ninthCompatibilityClusterPort),
     ])
   func released(commit: String, port: Int) async throws {
     try await ServerProcesses.with(port: port) { servers in
@@ -123,15 +129,15 @@ import Testing
       try await servers.leader(of: 1...4)
       try await expectKeys(at: 4, etags: expected.etags)
       for node in 1...4 { await servers.kill(node) }
-      for node in 1...2 {
+      for node in 1...3 {
         try files.removeItem(at: servers.data(of: node))
         try #require(try await restore(backup, node, of: 3, servers) == 0)
       }
-      try await servers.start(1...2)
+      try await servers.start(1...3)
       var etagsInBackup = expected.etags
       // From 0.5 on, the backup was taken before the last write, which repeats the key's value.
       if commit == "a8df16e9" { etagsInBackup["direct"] = "\"67\"" }
-      if ["a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9"].contains(commit) { etagsInBackup["direct"] = "\"69\"" }
+      if ["a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9", "c9aaa4f1"].contains(commit) { etagsInBackup["direct"] = "\"69\"" }
       try await expectKeys(at: 1, etags: etagsInBackup)
     }
   }
@@ -143,7 +149,7 @@ import Testing
       ("a8df16e9", PortBlock.thirdCompatibilityClusterPort, 5...5), ("a613b046", PortBlock.fourthCompatibilityClusterPort, 5...6),
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort, 5...6), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort, 5...6),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort, 5...6),
-      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort, 5...6),
+      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort, 5...6), ("c9aaa4f1", PortBlock.ninthCompatibilityClusterPort, 5...6),
     ])
   func directCommitAndRemovedNodes(commit: String, port: Int, removed: ClosedRange<Int>) async throws {
     try await ServerProcesses.with(founderCount: 4, port: port) { servers in
@@ -183,7 +189,7 @@ import Testing
       ("a613b046", PortBlock.fourthCompatibilityClusterPort), ("849b64a3", PortBlock.fifthCompatibilityClusterPort),
       ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort),
-      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort),
+      ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort), ("c9aaa4f1", PortBlock.ninthCompatibilityClusterPort),
     ])
   func survivor(commit: String, port: Int) async throws {
     struct ExpectedPair: Decodable {

@@ -76,7 +76,7 @@ import Testing
         try await start(1)
         let cause = "the look-up of localhost takes too long (the limit of 3000 ms"
         try await eventually("the cause") { try await servers.status(of: 1).problem?.contains(cause) == true }
-        for node in 2...3 { try await start(node) }
+        for node in 2...5 { try await start(node) }
         try await servers.retryUntilOK(1, "keys/key", put: "value")
       }
     }

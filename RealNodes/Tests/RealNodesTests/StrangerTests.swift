@@ -137,9 +137,8 @@ import Testing
       }
       func problem(of node: Int) async throws -> String { try await servers.status(of: node).problem ?? "" }
 
-      try await startFounders(1...3)
+      try await startFounders(1...4)
       try await servers.retryUntilOK(1, "keys/key", put: "first")
-      try await startFounders(4...4)
       try await servers.retryUntilOK(4, "keys/key")
       try await replace(1...4, by: 5...6, servers)
 

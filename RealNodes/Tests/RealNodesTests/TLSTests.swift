@@ -6,9 +6,10 @@ import Testing
 @Suite("Connections with certificates", .hangLimit) struct TLSTests {
   @Test("accept only peers whose certificate is signed by the authority", .enabled(if: Certificates.openssl != nil, "there is no openssl"))
   func certificates() async throws {
-    let servers = try ServerNodes { $0.requestTimeoutTicks = 300 }
+    let servers = try ServerNodes { $0.requestTimeoutTicks = 3000 }
     let directory = servers.directory
     let first = try await servers.start(1, security: try Certificates.files(of: 1, authority: "own", in: directory))
+    try await servers.introduce(3, security: try Certificates.files(of: 3, authority: "own", in: directory))
     // Two of three nodes are a quorum, so the cluster runs whether or not the third is accepted.
     try await servers.start(2, security: try Certificates.files(of: 2, authority: "own", in: directory))
     try await servers.start(3, security: try Certificates.files(of: 3, authority: "foreign", in: directory))
@@ -42,19 +43,22 @@ import Testing
       await servers.use(try options(1, "fastraft:node:1"))
       try await servers.start(1)
       try await eventually("a client is served") { try await get("status", client).contains("voters") }
-      for files in [observer, try options(9, "fastraft:typo")] {
-        try #require(try await get("status", files).contains("not valid for clients"))
+      let webServer = try options(6, "https://www.example.invalid")
+      for files in [observer, webServer, try options(9, "fastraft:typo")] {
+        try #require(try await get("status", files).contains("not valid for clients; it needs the URI fastraft:client"))
       }
-      #expect(try await get("metrics?name=x", observer).contains("raft_has_leader"))
+      #expect(try await get("metrics", observer).contains("raft_has_leader"))
       #expect(try await get("health", observer).contains("there is no leader"))
       for path in ["keys", "backup", "metrics/../keys", "health/x"] {
         #expect(try await get(path, observer).contains("not valid for clients"))
       }
-      #expect(try await get("metrics", try options(9, "fastraft:typo")).contains("not valid for clients"))
-      let watched = try await Shell.run([ServerProcesses.Program.node.path, "--observe", servers.observersAddress(of: 1)] + client)
-      #expect(watched.output.contains("not valid for observers"))
+      #expect(try await get("metrics", webServer).contains("it needs the URI fastraft:observer"))
+      for files in [client, webServer] {
+        let watched = try await servers.run(["--observe", servers.observersAddress(of: 1)] + files)
+        #expect(watched.output.contains("not valid for observers; it needs the URI fastraft:observer"))
+      }
       // The program refuses to start with these certificates, so a bare transport presents them.
-      for files in [observer, client, try options(3, "fastraft:node:3")] {
+      for files in [observer, client, webServer, try options(3, "fastraft:node:3")] {
         let known = servers.log(of: 1).count
         var network = TCPTransport.Options()
         network.security = try TLSFiles(certificate: files[1], key: files[3], authority: files[5])
@@ -65,11 +69,13 @@ import Testing
         await second.stop()
       }
       #expect(!servers.log(of: 1).contains("connected"))
-      // A certificate without a role is permitted to act in every role.
-      let unrestricted = try options(2, nil)
-      await servers.use(unrestricted)
+      await servers.use(webServer)
       try await servers.start(2)
-      try await eventually("a quorum") { try await get("keys", unrestricted) == "{}\n" }
+      #expect(try await servers.exitStatus(of: 2) == 64)
+      #expect(servers.log(of: 2).contains("has no role; it needs the URI fastraft:node:2"))
+      await servers.use(try options(2, "fastraft:node:2"))
+      try await servers.start(2)
+      try await eventually("a quorum") { try await get("keys", client) == "{}\n" }
     }
   }
 

@@ -25,7 +25,7 @@ import Testing
     (.intact, .restored, .refused), (.intact, .removed, .connected),
     (.new, .new, .connected), (.new, .wiped, .stopped([2])), (.new, .copied, .refused), (.new, .restored, .refused),
     (.new, .removed, .refused),
-    (.wiped, .wiped, .connected), (.wiped, .copied, .stopped([1])), (.wiped, .restored, .stopped([1])), (.wiped, .removed, .refused),
+    (.wiped, .wiped, .connected), (.wiped, .copied, .stopped([1])), (.wiped, .restored, .refused), (.wiped, .removed, .refused),
     (.copied, .copied, .connected), (.copied, .restored, .refused), (.copied, .removed, .stopped([1])),
     (.restored, .restored, .connected), (.restored, .removed, .refused),
     (.removed, .removed, .connected),
@@ -159,22 +159,6 @@ import Testing
       try await servers.start(1)
       #expect(try await servers.exitStatus(of: 1) == 65)
     }
-  }
-
-  @Test("The only voter waits for no witness") func soleVoter() async throws {
-    let node = try await servers.start(1, members: 1...1) { $0.startupWaitTicks = .max }
-    #expect(try await node.propose([1]) == 1)
-    try await servers.end()
-  }
-
-  @Test("New founders wait for witnesses until they have met every voter") func foundersWait() async throws {
-    let first = try await servers.start(1) { $0.startupWaitTicks = .max }
-    try await servers.start(2) { $0.startupWaitTicks = .max }
-    try await eventually("the longest election timeout") { await first.now > 80 }
-    #expect(await first.status.softState == SoftState())
-    try await servers.start(3, mayCampaign: false)
-    try await eventually("a leader") { await first.status.softState.leader != nil }
-    try await servers.end()
   }
 }
 

@@ -26,9 +26,10 @@ final class LogDirectory: @unchecked Sendable {
   var byteCountToRecover: Int?
   /// The end of those records, which may exist only in the page cache.
   private var unprovenTail: [UInt8] = []
+  private var isDisplaced: Bool = false
 
   var byteCount: Int { file.byteCount + (previous.byteCount ?? 0) }
-  var isBroken: Bool { file.permanentError != nil }
+  var isBroken: Bool { file.permanentError != nil || isDisplaced }
   var filePath: String { "\(path)/log" }
 
   init(_ path: String, node: NodeID, calls: DiskCalls, isReadOnly: Bool = false) throws {
@@ -71,6 +72,13 @@ final class LogDirectory: @unchecked Sendable {
   }
 
   func release() { lock.release() }
+
+  /// Throws unless the open log is still the one at its path. Writes to a deleted file succeed, and a compaction would overwrite
+  /// whatever has taken the log's place.
+  func checkLocation() throws {
+    if try !file.isAtPath() { isDisplaced = true }
+    if isDisplaced { throw LogFileError.displaced(file: filePath) }
+  }
 
   func contents() throws(SystemError) -> [UInt8] { try file.read(at: 0, count: file.byteCount) }
 

@@ -67,6 +67,15 @@ final class LogFile {
     }
   }
 
+  /// Whether ``path`` still leads to this open file.
+  func isAtPath() throws(SystemError) -> Bool {
+    var opened: stat = stat()
+    var named: stat = stat()
+    if fstat(descriptor, &opened) == 0 && stat(path, &named) == 0 { return opened.st_dev == named.st_dev && opened.st_ino == named.st_ino }
+    if [ENOENT, ENOTDIR, ESTALE].contains(errno) { return false }
+    throw SystemError("stat", path)
+  }
+
   static func remove(_ path: String) { unlink(path) }
 
   static func move(_ path: String, to destination: String) throws(SystemError) {

@@ -1,6 +1,6 @@
 import Raft
 
-/// Why a node cannot start from a directory.
+/// Why a node cannot use a directory.
 public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The directory is already open, in this process or another.
   case inUse(directory: String)
@@ -11,6 +11,8 @@ public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
   /// A durable record is corrupt. The node may have acknowledged that record, so the node must be replaced by a new member. An `offset` of
   /// 0 means that the whole file is missing or unusable.
   case damaged(file: String, offset: Int, reason: String)
+  /// The log, or its directory, was deleted, moved or replaced while it was open. A write throws this inside `StorageError.failed`.
+  case displaced(file: String)
 
   /// The error in one line.
   public var description: String {
@@ -18,6 +20,8 @@ public enum LogFileError: Error, Hashable, Sendable, CustomStringConvertible {
     case .inUse(let directory): "\(directory): another process has this log open"
     case .unknownFormat(let file, let line): "\(file):1: expected \"\(LogFormat.opening)1, node …\" or format 2 or 3, found \(line)"
     case .otherNode(let file, let found, let expected): "\(file): expected the log of node \(expected), found that of node \(found)"
+    case .displaced(let file):
+      "\(file): the log was deleted, moved or replaced while the node ran; put it back, or remove this node and let a new one join"
     case .damaged(let file, 0, let reason):
       "\(file): \(reason); nothing was changed; put the right file back, or remove this node and let a new one join"
     case .damaged(let file, let offset, let reason):

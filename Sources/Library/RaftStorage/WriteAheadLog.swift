@@ -85,7 +85,15 @@ public struct WriteAheadLog: DurableStorage {
     directory.byteCountToRecover = nil
   }
 
+  /// Throws if the log or its directory was deleted, moved or replaced since it was opened. Every write checks this too.
+  ///
+  /// - Throws: ``Raft/StorageError``, with ``LogFileError/displaced(file:)`` or a ``SystemError``.
+  public func checkLocation() throws(StorageError) {
+    do { try directory.checkLocation() } catch { throw .failed(error) }
+  }
+
   private func prepareToWrite() throws(StorageError) {
+    try checkLocation()
     do { try recoverIfNeeded() } catch { throw .failed(error) }
   }
 
@@ -109,7 +117,7 @@ public struct WriteAheadLog: DurableStorage {
   /// The size of the log on disk. It grows with each write and shrinks with each snapshot.
   public var byteCount: Int { directory.byteCount }
 
-  /// Whether a sync has failed. The log then rejects writes until it is reopened.
+  /// Whether a sync has failed, or the log's file is gone. The log then rejects writes until it is reopened.
   public var isBroken: Bool { directory.isBroken }
 
   /// Unlocks the directory. Do not write afterwards.
@@ -200,6 +208,7 @@ public struct WriteAheadLog: DurableStorage {
   ///
   /// - Throws: ``Raft/StorageError``.
   public mutating func split(at index: LogIndex) throws(StorageError) {
+    try checkLocation()
     do { try directory.split(for: index) } catch { throw .failed(error) }
   }
 

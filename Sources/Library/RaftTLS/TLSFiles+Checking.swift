@@ -21,7 +21,8 @@
     public func check(forNode node: NodeID) throws(UnusableFile) {
       guard Self.permits(.node(node), grants: grants) else {
         let holder: String = grants.joined(separator: " and ")
-        throw UnusableFile(path: certificatePath, reason: "the certificate was issued for \(holder), not for node \(node)")
+        let problem: String = grants.isEmpty ? "has no role" : "was issued for \(holder), not for node \(node)"
+        throw UnusableFile(path: certificatePath, reason: "the certificate \(problem); it needs \(Self.requirement(for: .node(node)))")
       }
       try checkForNode()
     }

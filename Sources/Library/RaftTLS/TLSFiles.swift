@@ -13,15 +13,15 @@
   /// options.security = files
   /// ```
   ///
-  /// Use a certificate authority that signs only for this cluster. Host names are not verified, since a node's address may change. URIs
-  /// among a certificate's subject alternative names restrict what its holder may do:
+  /// Host names are not verified, since a node's address may change. URIs among a certificate's subject alternative names say what its
+  /// holder may do, in every cluster that trusts the authority:
   ///
   /// | URI | roles |
   /// | --- | --- |
   /// | `fastraft:node:3` | node 3, client, observer |
   /// | `fastraft:client` | client |
   /// | `fastraft:observer` | observer |
-  /// | none that starts with `fastraft:` | any node, client, observer |
+  /// | none that starts with `fastraft:` | none |
   public struct TLSFiles: ConnectionSecurity {
     /// A file that cannot be used.
     public struct UnusableFile: Error, CustomStringConvertible {
@@ -107,13 +107,25 @@
       return Self.permits(role, grants: Self.grants(of: certificate))
     }
 
+    /// The URI that grants `role`.
+    public func requirement(for role: ConnectionRole) -> String? { Self.requirement(for: role) }
+
+    static func requirement(for role: ConnectionRole) -> String {
+      let name: String =
+        switch role {
+        case .node(let node): "node:\(node)"
+        case .client: "client"
+        case .observer: "observer"
+        }
+      return "the URI fastraft:\(name) among its subject alternative names"
+    }
+
     private static func grants(of certificate: NIOSSLCertificate) -> [String] {
       certificate._subjectAlternativeNames().filter { $0.nameType == .uri }
         .map { String(decoding: $0.contents, as: UTF8.self).lowercased() }.filter { $0.utf8.starts(with: "fastraft:".utf8) }
     }
 
     static func permits(_ role: ConnectionRole, grants: [String]) -> Bool {
-      if grants.isEmpty { return true }
       let nodes: [NodeID] = grants.filter { $0.hasPrefix("fastraft:node:") }.compactMap { NodeID($0.dropFirst("fastraft:node:".count)) }
       switch role {
       case .node(let node): return nodes.contains(node)

@@ -42,6 +42,19 @@ import Testing
     #expect(try contents() == before)
   }
 
+  @Test("An open log rejects writes once it is deleted or replaced, and leaves its replacement alone", arguments: [false, true])
+  func displacedLog(isReplaced: Bool) throws {
+    var log = try WriteAheadLog(directory: directory.path, node: 1)
+    try FileManager.default.removeItem(at: url("log"))
+    if isReplaced { try earlyLog.write(to: url("log")) }
+    let before = try contents()
+    let writes = [StorageWrite(entries: [Entry(term: 1, index: 6)]), StorageWrite(snapshot: Snapshot(data: [1], index: 9, term: 1))]
+    for write in writes {
+      #expect { try log.write(write, mustSync: true) } throws: { "\($0)".contains("deleted, moved or replaced") }
+    }
+    #expect(try log.isBroken && contents() == before)
+  }
+
   @Test("Other files, and a first start that crashed, do not keep a new node from starting") func foreignFiles() throws {
     for name in try contents().keys { try FileManager.default.removeItem(at: url(name)) }
     try Data("node 1 is starting".utf8).write(to: url("log.txt"))

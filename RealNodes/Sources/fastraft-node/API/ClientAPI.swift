@@ -63,16 +63,25 @@ struct ClientAPI {
     }
   }
 
-  /// Splits a path into its first segment and the remainder. Both are percent-decoded, and the query string is dropped.
+  /// Splits a path into its first segment and the remainder. Both are percent-decoded.
   static func segments(of path: String) throws -> [[UInt8]] {
     // The HTTP parser replaces invalid UTF-8 with U+FFFD. Reject such paths, because different paths would otherwise name the same key.
     if path.unicodeScalars.contains("\u{FFFD}") { throw HTTPError(400, "a path must be percent-encoded UTF-8") }
-    return try Array(path.utf8).prefix { $0 != UInt8(ascii: "?") }.split(separator: UInt8(ascii: "/"), maxSplits: 1).map { segment in
+    try requireNoQuery(in: path)
+    return try Array(path.utf8).split(separator: UInt8(ascii: "/"), maxSplits: 1).map { segment in
       // A stray percent sign, as in `50%`, is taken literally, for compatibility with earlier releases.
       let bytes: [UInt8] = PercentEncoding.decode(segment) ?? Array(segment)
       if String(validating: bytes, as: UTF8.self) == nil { throw HTTPError(400, "a path must be percent-encoded UTF-8") }
       return bytes
     }
+  }
+
+  /// No route has parameters. Ignoring one, such as another store's `?cas=0`, would do what the client has not asked for.
+  private static func requireNoQuery(in path: String) throws {
+    let query: Substring.UTF8View = path.utf8.drop { $0 != UInt8(ascii: "?") }
+    if query.isEmpty { return }
+    let name: String = String(decoding: query.dropFirst().prefix { !"=&".utf8.contains($0) }, as: UTF8.self)
+    throw HTTPError(400, "unknown parameter \(String(reflecting: name)); no route takes a query string, and a ? in a key is written %3F")
   }
 
   private static func node(_ segment: [UInt8], in route: String) throws -> NodeID {

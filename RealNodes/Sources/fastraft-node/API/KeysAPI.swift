@@ -79,7 +79,10 @@ struct KeysAPI {
 
   func write(_ command: KeyValueCommand) async throws -> Response {
     switch try await submit(command, encoded: command.bytes, to: node) {
-    case .applied(let revision): return Response(text: "ok").with("etag", command.value == nil ? nil : revision.map { "\"\($0)\"" })
+    case .applied(let revision):
+      // The client has sent the value's exact bytes, so it gets their tag.
+      let tag: String? = revision.map { "\"\($0)\(Self.bytesTagSuffix)\"" }
+      return Response(text: "ok").with("etag", command.value == nil ? nil : tag)
     case .conditionFailed: throw HTTPError(412, "the precondition failed")
     case .idempotencyKeyReused: throw HTTPError(422, "this Idempotency-Key was used for a different request")
     case .undecodable: throw HTTPError(500, "the state machine could not decode the command")

@@ -4,13 +4,17 @@ import RaftRecording
 
 /// A node's process, as seen by the supervisor.
 final class NodeProcess {
+  /// How much of the output is searched for its last line.
+  private static let tailByteCount: Int = 64 << 10
+
   /// Whether a fault command has stopped the node or is about to. The node then stays down until a `restart` command.
   var isStoppedOnPurpose = false
   private(set) var isPaused = false
   private let process: Subprogram
   /// The writing end of the pipe to the process's standard input.
   private let input: Int32
-  private let messages: String
+  /// The file with the process's output. It stays open, so that it can be read after the directory is gone.
+  private let output: Int32
   private let start = ContinuousClock.now
 
   /// Starts another instance of this program.
@@ -21,10 +25,9 @@ final class NodeProcess {
   ///   - ended: called with the process id when it exits.
   init(arguments: [String], directory: String, ended: @escaping @Sendable (Int32) -> Void) throws {
     try DataDirectory.create(directory)
-    messages = "\(directory)/messages.txt"
-    let output: Int32 = open(messages, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o666)
+    let messages: String = "\(directory)/messages.txt"
+    output = open(messages, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0o666)
     if output < 0 { throw NodeError.system(messages) }
-    defer { close(output) }
     var ends: [Int32] = [0, 0]
     if pipe(&ends) != 0 { throw NodeError.system("pipe") }
     defer { close(ends[0]) }
@@ -41,7 +44,10 @@ final class NodeProcess {
     _ = fcntl(input, F_SETFL, O_NONBLOCK)
   }
 
-  deinit { close(input) }
+  deinit {
+    close(input)
+    close(output)
+  }
 
   /// This program's file. It is looked up once, because the link changes when an upgrade replaces the file.
   private static let program: String =
@@ -68,8 +74,11 @@ final class NodeProcess {
   }
 
   var lastLine: String {
-    FileManager.default.contents(atPath: messages).map { String(decoding: $0, as: UTF8.self) }?.split(separator: "\n").last.map(String.init)
-      ?? "it printed nothing"
+    var tail: [UInt8] = [UInt8](repeating: 0, count: Self.tailByteCount)
+    let start: off_t = max(lseek(output, 0, SEEK_END) - off_t(tail.count), 0)
+    let count: Int = pread(output, &tail, Self.tailByteCount, start)
+    let text: String = String(decoding: tail.prefix(max(count, 0)), as: UTF8.self)
+    return text.split(separator: "\n").last.map(String.init) ?? "it printed nothing"
   }
 
   /// Writes a line to the process's standard input. The line is short enough that the write to the pipe is atomic.

@@ -14,6 +14,7 @@ actor Supervisor {
 
   private let cluster: LocalCluster
   private let options: [String]
+  private let isNew: Bool
   private let hasMoved: Bool
   private let faults: FaultAPI?
   private var processes: [NodeID: NodeProcess] = [:]
@@ -24,7 +25,8 @@ actor Supervisor {
 
   private var nodes: [NodeID] { cluster.nodes }
 
-  init(cluster: LocalCluster, options: [String], hasMoved: Bool, faults: FaultAPI?) {
+  init(cluster: LocalCluster, options: [String], isNew: Bool, hasMoved: Bool, faults: FaultAPI?) {
+    self.isNew = isNew
     self.hasMoved = hasMoved
     (self.cluster, self.faults) = (cluster, faults)
     self.options = options + (faults == nil ? [] : ["--allow-faults"])
@@ -56,6 +58,8 @@ actor Supervisor {
   }
 
   private func printAddresses() {
+    // The path is absolute, because the working directory may be a mistake. `fastraft serve` looks for this line.
+    if isNew { report("founded a new, empty cluster in \(URL(filePath: cluster.directory).path)") }
     for node in nodes {
       let process: Int32 = processes[node]?.number ?? 0
       report("node \(node): process \(process), clients at http://\(address(of: node, 100)), data in \(cluster.directory(of: node))")

@@ -5,11 +5,14 @@ import Raft
 /// Connects model nodes as the transport does, and replicates their logs in atomic steps.
 final class ModelNetwork {
   struct Violation: Error, Equatable {
-    enum Kind { case twoHistories, stopped, stalled }
+    enum Kind { case twoHistories, stopped, stalled, lostWrite }
 
     let kind: Kind
     let detail: String
   }
+
+  /// A follower that lacks more entries than this needs a snapshot.
+  static let trailingEntryCount = 3
 
   let fixes: Set<IdentityFix>
   private(set) var nodes: [ModelNode] = []
@@ -22,7 +25,7 @@ final class ModelNetwork {
   /// Who answers a call of `caller`. Every port has two spellings.
   func node(at address: String, calledBy caller: ModelNode? = nil) -> ModelNode? {
     let port = address.split(separator: ":").last
-    let listeners = running.filter { $0.listening.split(separator: ":").last == port }
+    let listeners = nodes.filter { $0.isRunning || $0.owesAdmission }.filter { $0.listening.split(separator: ":").last == port }
     let image = caller?.isImage == true ? listeners.first(where: \.isImage) : nil
     return image ?? listeners.first { !$0.isImage }
   }
@@ -48,9 +51,16 @@ final class ModelNetwork {
     while quietCount < 2 {
       let before = summary
       for node in running { dialAll(from: node) }
+      for node in nodes { node.owesAdmission = false }
+      for node in running { node.answeredFounders.formUnion(followers(of: node).map(\.id)) }
       for node in running { node.hearsLeader = false }
       for node in running.sorted(by: { $0.isLeader && !$1.isLeader }) { try lead(node) }
       quietCount = summary == before ? quietCount + 1 : 0
+    }
+    // A node with proof of a loss proposes an empty entry. Copies can renew their proof for ever, so this is outside the loop.
+    for leader in running where leader.isLeader {
+      let hasProof = ([leader] + followers(of: leader)).contains { $0.directory.identity.peerLoss != nil }
+      if hasProof { try commit(.write(0), at: leader) }
     }
   }
 
@@ -70,11 +80,16 @@ final class ModelNetwork {
   private func greet(_ peer: NodeID, at address: String, from caller: ModelNode) -> ModelNode? {
     guard let callee = node(at: address, calledBy: caller), callee.id == peer else { return nil }
     let verdict = callee.judge(caller.handshake(to: peer))
-    var presentsCredentials = verdict == .refuse("foreign")
-    if case .refuseDirectory = verdict { presentsCredentials = true }
-    if presentsCredentials { _ = caller.judge(callee.handshake(to: caller.id), called: address) }
+    switch verdict {
+    case .accept: break
+    case .refuseDirectory: _ = caller.judge(callee.handshake(to: caller.id), called: address)
+    case .refuse(let reply), .stopForGood(_, let reply): caller.hear(reply, from: peer)
+    }
     guard verdict == .accept, !isDuplicate(caller, at: callee) else { return nil }
-    return caller.judge(callee.handshake(to: caller.id), called: address) == .accept ? callee : nil
+    if caller.judge(callee.handshake(to: caller.id), called: address) == .accept { return callee }
+    // A node calls back as soon as it is called.
+    if caller.owesAdmission { dialAll(from: callee) }
+    return nil
   }
 
   private func isDuplicate(_ caller: ModelNode, at callee: ModelNode) -> Bool {
@@ -141,10 +156,19 @@ final class ModelNetwork {
 
   private func replicate(from leader: ModelNode) throws {
     leader.hearsLeader = true
+    leader.hasTakenPart = true
     for follower in followers(of: leader) {
+      let conflicts = !leader.directory.log.starts(with: follower.directory.log)
+      let needsSnapshot = leader.directory.log.count - follower.directory.log.count > Self.trailingEntryCount
+      if follower.directory.identity.peerLoss != nil && (conflicts || needsSnapshot) {
+        follower.isRunning = false
+        follower.hasKeptLog = true
+        continue
+      }
       let history = follower.directory.history ?? leader.directory.history
-      guard history == leader.directory.history, leader.directory.log.starts(with: follower.directory.log) else {
-        throw Violation(kind: .twoHistories, detail: "node \(follower.id) at \(follower.listening) follows \(leader.listening)")
+      if history != leader.directory.history || conflicts {
+        let detail = "node \(follower.id) at \(follower.listening) follows \(leader.listening)"
+        throw Violation(kind: history == leader.directory.history ? .lostWrite : .twoHistories, detail: detail)
       }
       for entry in leader.directory.log.dropFirst(follower.directory.log.count) { follower.apply(entry) }
       follower.directory.founders = leader.directory.founders
@@ -152,6 +176,9 @@ final class ModelNetwork {
       follower.directory.term = leader.directory.term
       follower.isLeader = false
       follower.hearsLeader = true
+      follower.hasTakenPart = true
+      follower.observe(leader)
+      leader.observe(follower)
     }
   }
 }

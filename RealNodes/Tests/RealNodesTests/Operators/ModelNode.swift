@@ -5,6 +5,7 @@ import Raft
 /// The fixes that a test can switch off, to show that it would notice their absence.
 enum IdentityFix: CaseIterable {
   case strangersStopNobody, onlyVotersStop, directoriesStay, callersAnswer, origins, joinersCommit, adoptersReconnect, adoptersWait
+  case foundersWait, lastCopiesStay, stoppedNodesAnswer, proofsLapse
 }
 
 /// A node's directory. Every entry of its log is committed and applied.
@@ -38,6 +39,18 @@ struct ModelDirectory {
     for (member, address) in members.sorted(by: { $0.key < $1.key }) { directory.append(.founder(member, address)) }
     return directory
   }
+
+  /// The directory that `--restore` makes.
+  static func restored(from backup: ModelDirectory, members: [NodeID: String]) -> ModelDirectory {
+    var directory = ModelDirectory()
+    directory.founders = ClusterInfo.founders(members, salt: Array("\(backup.log.count)".utf8))
+    for (id, address) in members.sorted(by: { $0.key < $1.key }) { directory.append(.founder(id, address)) }
+    directory.append(.generation(0))
+    return directory
+  }
+
+  /// Terms are left out, because no log of the model is ever truncated.
+  var watermark: Watermark { Watermark(term: 1, index: LogIndex(log.count)) }
 
   mutating func append(_ entry: Entry) {
     log.append(entry)
@@ -73,6 +86,13 @@ final class ModelNode {
   var isLeader = false
   var hearsLeader = false
   var isRunning = true
+  /// Whether the process has voted or acknowledged anything.
+  var hasTakenPart = false
+  /// Whether the process has stopped for lost state, but still answers calls.
+  var owesAdmission = false
+  /// Whether the process has stopped, so that no leader replaces its log.
+  var hasKeptLog = false
+  var answeredFounders: Set<NodeID> = []
   private(set) var stopVerdict: IdentityCheck.Verdict?
   private let fixes: Set<IdentityFix>
   private var joinedCluster = ClusterID(name: "test", founders: "")
@@ -89,11 +109,17 @@ final class ModelNode {
     let check = StartAddressCheck(id: id, identity: directory.identity, loggedAddress: directory.addresses[id], foundingAddress: nil)
     isRunning = hasMoved || check.allows(listening) || !fixes.contains(.directoriesStay)
     guard isRunning else { return }
+    // A process knows only what was saved.
+    self.directory.identity = (try? StorageIdentity(decoding: directory.identity.encoded)) ?? StorageIdentity()
     self.directory.identity.remember(address: listening)
-    self.directory.identity.beginRun(at: Watermark(), stateMachineVersion: 0)
+    self.directory.identity.beginRun(at: directory.watermark, stateMachineVersion: 0)
   }
 
-  var mayCampaign: Bool { joinedOrigin == nil || directory.history != nil || !fixes.contains(.adoptersWait) }
+  var mayCampaign: Bool {
+    if directory.history != nil { return true }
+    if joinedOrigin != nil && fixes.contains(.adoptersWait) { return false }
+    return directory.voters.subtracting([id]).isSubset(of: answeredFounders) || !fixes.contains(.foundersWait)
+  }
 
   private var cluster: ClusterID {
     var info = ClusterInfo(founders: directory.founders)
@@ -107,7 +133,8 @@ final class ModelNode {
     let stoppers = fixes.contains(.onlyVotersStop) ? directory.voters : Set(directory.addresses.keys)
     return IdentityCheck(
       id: id, identity: directory.identity, generation: directory.generation, origin: directory.origin ?? joinedOrigin,
-      otherVoters: stoppers.subtracting([id]), isUnused: directory.term <= 1,
+      otherVoters: stoppers.subtracting([id]), isUnused: directory.term <= 1, isProvisional: !hasTakenPart,
+      isFounding: directory.history == nil && !directory.log.isEmpty,
       hasForgottenCluster: directory.log.isEmpty && !directory.identity.peers.isEmpty && !hasMetPeer)
   }
 
@@ -122,6 +149,7 @@ final class ModelNode {
     var credentials = directory.identity.credentials(for: peer)
     if directory.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
     if directory.log.last == .removal(id) { credentials.flags.insert(.removed) }
+    if directory.log.isEmpty { credentials.flags.insert(.joining) }
     credentials.origin = directory.origin ?? joinedOrigin
     if let stored = directory.addresses[id] {
       credentials.addAddress(stored: stored, listening: listening, appliedIndex: LogIndex(directory.log.count))
@@ -132,29 +160,38 @@ final class ModelNode {
   /// Judges a call, or the reply to a call to `called`, and stops if the verdict says so.
   func judge(_ peer: Handshake, called: String? = nil) -> IdentityCheck.Verdict {
     guard let credentials = peer.nodeCredentials else { return .refuse("malformed") }
-    let isForeign = cluster.mismatch(with: ClusterID(peer.cluster)) != nil
+    if cluster.mismatch(with: ClusterID(peer.cluster)) != nil { return .refuse("foreign") }
     let candidates = addressCheck(of: peer.from).candidates(for: peer)
     let answered = called ?? (fixes.contains(.callersAnswer) ? nil : peer.address)
-    if let answered, !isForeign, candidates.contains(answered) {
+    if let answered, candidates.contains(answered) {
       evidence[peer.from, default: AddressEvidence()].respondents[answered] = peer.runID
     }
-    let check = addressCheck(of: peer.from)
-    let isNamed = (isForeign ? called.map(check.given.contains) == true : check.names(peer)) || !fixes.contains(.strangersStopNobody)
-    let verdict =
-      isForeign
-      ? identityCheck.stop(byForeign: peer.from, credentials, isNamed: isNamed) ?? .refuse("foreign")
-      : identityCheck.verdict(on: peer.from, credentials, isNamed: isNamed)
-    switch verdict {
-    case .accept, .refuse, .refuseDirectory: break
-    case .stopForGood:
+    let isNamed = addressCheck(of: peer.from).names(peer) || !fixes.contains(.strangersStopNobody)
+    let verdict = identityCheck.verdict(on: peer.from, credentials, isNamed: isNamed)
+    if case .stopForGood(_, let reply) = verdict {
       stopVerdict = verdict
       isRunning = false
+      if PeerLoss.isAdmission(reply, by: id, to: peer.from) { owesAdmission = fixes.contains(.stoppedNodesAnswer) }
     }
-    return verdict
+    return verdict == .accept && !isRunning ? .refuse("stopped") : verdict
+  }
+
+  /// Hears why `peer` has refused this node's call.
+  func hear(_ reply: String, from peer: NodeID) {
+    guard PeerLoss.isAdmission(reply, by: peer, to: id), directory.voters.contains(peer), directory.history != nil else { return }
+    if fixes.contains(.lastCopiesStay) { directory.identity.peerLoss = PeerLoss(peer: peer, lastIndex: LogIndex(directory.log.count)) }
+  }
+
+  /// Remembers how far the log of `peer` has got, as its messages show.
+  func observe(_ peer: ModelNode) {
+    let response = Message(kind: .appendResponse, to: id, from: peer.id, term: 1, index: peer.directory.watermark.index)
+    _ = directory.identity.observe(response)
   }
 
   func apply(_ entry: ModelDirectory.Entry) {
     directory.append(entry)
+    let hasLapsed = directory.identity.peerLoss?.hasLapsed(atCommit: LogIndex(directory.log.count)) ?? false
+    if hasLapsed && fixes.contains(.proofsLapse) { directory.identity.peerLoss = nil }
     if case .learner(let member, _) = entry { callers[member] = nil }
   }
 

@@ -10,9 +10,10 @@ struct ModelOperator {
     case write, stop, restart, add, addByAlias, reuseID, remove, move, wipe, restore
     case addAbsent, startAbsent, image, stopImages, copy, copyAsMove, rehearseAddition
     case storeMovesOfCopies, replaceAll, found, foundAgain, addUsedNode, addToTwoClusters
+    case growByMembers, restoreSome, deleteDirectory, renameDirectory, rollBack, rollBackUnseen
   }
 
-  private final class Cluster {
+  final class Cluster {
     let founders: [NodeID: String]
     /// The latest process of each member that has its own directory.
     var members: [NodeID: ModelNode] = [:]
@@ -31,9 +32,9 @@ struct ModelOperator {
 
   /// The actions that had an effect.
   private(set) var taken: [Action] = []
-  private let network: ModelNetwork
-  private var random: SeededNumbers
-  private var clusters: [Cluster] = []
+  let network: ModelNetwork
+  var random: SeededNumbers
+  var clusters: [Cluster] = []
   private var wholeCopy: [ModelNode] = []
   private var copiedHistories: Set<Int?> = []
   private var count = 10
@@ -58,6 +59,9 @@ struct ModelOperator {
     if let stopped = cluster.all.first(where: { $0.stopVerdict != nil }) {
       throw ModelNetwork.Violation(kind: .stopped, detail: "node \(stopped.id): \(String(describing: stopped.stopVerdict))")
     }
+    if let stopped = cluster.all.first(where: \.hasKeptLog) {
+      throw ModelNetwork.Violation(kind: .stopped, detail: "node \(stopped.id) keeps its log, although no write is lost")
+    }
     let running = cluster.all.filter(\.isRunning)
     guard let newest = cluster.all.map(\.directory).max(by: { $0.log.count < $1.log.count }) else { return }
     let hasMajority = running.count { newest.voters.contains($0.id) } > newest.voters.count / 2
@@ -66,12 +70,12 @@ struct ModelOperator {
     }
   }
 
-  private mutating func next() -> Int {
+  mutating func next() -> Int {
     count += 1
     return count
   }
 
-  private mutating func newAddress() -> String { "host:\(next())" }
+  mutating func newAddress() -> String { "host:\(next())" }
 
   /// Returns whether the action was possible.
   private mutating func take(_ action: Action, on cluster: Cluster) throws -> Bool {
@@ -87,6 +91,11 @@ struct ModelOperator {
     case .copyAsMove: copyAsMove(cluster)
     case .storeMovesOfCopies: return try storeMovesOfCopies()
     case .restore: try restore(cluster, from: member)
+    case .growByMembers: try growByMembers(cluster)
+    case .restoreSome: try restoreSome(of: cluster, from: member)
+    case .deleteDirectory, .renameDirectory: return try displace(member, in: cluster, byRenaming: action == .renameDirectory)
+    case .rollBack: return try rollBack(member, in: cluster)
+    case .rollBackUnseen: return try rollBackUnseen(member, in: cluster)
     case .found where clusters.count < 3: try found()
     case .foundAgain: return try foundAgain(cluster)
     default: return try cluster.leader.map { try change(action, on: cluster, leader: $0, member: member) } ?? false
@@ -175,12 +184,12 @@ struct ModelOperator {
     return true
   }
 
-  private func restart(_ node: ModelNode, in cluster: Cluster) {
+  func restart(_ node: ModelNode, in cluster: Cluster) {
     node.isRunning = false
     cluster.members[node.id] = network.start(node.id, at: node.listening, members: node.members, directory: node.directory)
   }
 
-  private mutating func add(_ id: NodeID, to cluster: Cluster, byAlias: Bool) throws {
+  mutating func add(_ id: NodeID, to cluster: Cluster, byAlias: Bool) throws {
     guard let leader = cluster.leader else { return }
     let address = newAddress()
     let joiner = network.start(id, at: byAlias ? address.replacing("host", with: "name") : address, members: [:])
@@ -194,7 +203,7 @@ struct ModelOperator {
     cluster.all.count { $0.isRunning && $0.id != id && voters.contains($0.id) } > voters.count / 2
   }
 
-  private mutating func remove(_ id: NodeID, from cluster: Cluster) throws -> Bool {
+  mutating func remove(_ id: NodeID, from cluster: Cluster) throws -> Bool {
     guard let leader = cluster.leader, keepsMajority(cluster, of: leader.directory.voters.subtracting([id]), without: id) else {
       return false
     }
@@ -326,20 +335,13 @@ struct ModelOperator {
     return true
   }
 
-  private mutating func restore(_ cluster: Cluster, from survivor: ModelNode) throws {
+  mutating func restore(_ cluster: Cluster, from survivor: ModelNode) throws {
     var members: [NodeID: String] = [:]
     for node in cluster.all {
       members[node.id] = node.listening
       node.isRunning = false
     }
     clusters.removeAll { $0 === cluster }
-    let founders = ClusterInfo.founders(members, salt: Array("\(survivor.directory.log.count)".utf8))
-    try found(members) {
-      var directory = ModelDirectory()
-      directory.founders = founders
-      for (id, address) in members.sorted(by: { $0.key < $1.key }) { directory.append(.founder(id, address)) }
-      directory.append(.generation(0))
-      return directory
-    }
+    try found(members) { [members] in .restored(from: survivor.directory, members: members) }
   }
 }

@@ -8,7 +8,7 @@ import Testing
   private let actionCount = 25
 
   /// A failure names its seed, and the shortest beginning of that seed's sequence that fails.
-  @Test("No sequence merges two histories, or stops or stalls an intact cluster") func sequences() async {
+  @Test("No sequence merges two histories, loses the last copy of a write, or stops or stalls an intact cluster") func sequences() async {
     let environment = ProcessInfo.processInfo.environment
     let first = environment["FASTRAFT_FIRST_SEED"].flatMap { UInt64($0) } ?? 1
     let count = environment["FASTRAFT_SEEDS"].flatMap { UInt64($0) } ?? (environment["FASTRAFT_FULL"] == "1" ? 400 : 30)
@@ -28,10 +28,11 @@ import Testing
     "Without a fix, a sequence finds its fault",
     arguments: [
       (IdentityFix.strangersStopNobody, ModelNetwork.Violation.Kind.stopped), (.origins, .twoHistories), (.joinersCommit, .twoHistories),
-      (.onlyVotersStop, .stopped), (.directoriesStay, .twoHistories), (.callersAnswer, .stopped),
+      (.onlyVotersStop, .stopped), (.directoriesStay, .twoHistories), (.callersAnswer, .stopped), (.foundersWait, .twoHistories),
+      (.lastCopiesStay, .lostWrite), (.stoppedNodesAnswer, .lostWrite), (.proofsLapse, .stopped),
     ])
   func withoutFix(fix: IdentityFix, kind: ModelNetwork.Violation.Kind) {
-    let isFound = (1...UInt64(400)).contains { seed in
+    let isFound = (1...UInt64(1000)).contains { seed in
       var model = ModelOperator(seed: seed, fixes: Set(IdentityFix.allCases).subtracting([fix]))
       do { try model.run(actionCount: actionCount) } catch { return (error as? ModelNetwork.Violation)?.kind == kind }
       return false

@@ -18,12 +18,15 @@ enum Certificates {
     try #require(result.status == 0, "openssl \(arguments): \(result.output)")
   }
 
+  /// Lets one certificate serve each of three nodes.
+  private static let everyNode = "subjectAltName=URI:fastraft:node:1,URI:fastraft:node:2,URI:fastraft:node:3"
+
   /// Writes `NAME.pem` and `NAME.key`. Without an issuer, the certificate is a root.
   static func issue(
     _ name: String, by issuer: String? = nil, key: String = "ec -pkeyopt ec_paramgen_curve:prime256v1", extensions: [String] = [],
     days: Int = 2, in directory: URL
   ) throws {
-    let added = extensions.map { "-addext \($0)" }.joined(separator: " ")
+    let added = (extensions + [everyNode]).map { "-addext \($0)" }.joined(separator: " ")
     try run(
       "req -new -config /dev/null -newkey \(key) -nodes -subj /CN=\(name) \(added) -keyout \(name).key -out \(name).csr", in: directory)
     let signer = issuer.map { "-CA \($0).pem -CAkey \($0).key -CAcreateserial" } ?? "-key \(name).key"
@@ -31,21 +34,20 @@ enum Certificates {
   }
 
   /// Returns a node's TLS files, signed by the named authority.
-  static func files(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> TLSFiles {
-    let paths = try options(of: node, authority: authority, uri: uri, in: directory)
+  static func files(of node: Int, authority: String, in directory: URL) throws -> TLSFiles {
+    let paths = try options(of: node, authority: authority, in: directory)
     return try TLSFiles(certificate: paths[1], key: paths[3], authority: paths[5])
   }
 
-  /// Returns the command-line options that pass a node its TLS files.
+  /// Returns the command-line options that pass a node its TLS files. Without `uri`, they are valid for nodes 1 to 3.
   static func options(of node: Int, authority: String, uri: String? = nil, in directory: URL) throws -> [String] {
     let curve = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes"
     let (root, own) = ("\(authority).pem", "\(authority)-\(node)")
     if !FileManager.default.fileExists(atPath: directory.appending(path: root).path) {
       try run("req -x509 \(curve) -days 2 -subj /CN=\(authority) -keyout \(authority).key -out \(root)", in: directory)
     }
-    try run(
-      "req \(curve) -subj /CN=node-\(node) \(uri.map { "-addext subjectAltName=URI:\($0)" } ?? "") -keyout \(own).key -out \(own).csr",
-      in: directory)
+    let names = uri.map { "subjectAltName=URI:\($0)" } ?? everyNode
+    try run("req \(curve) -subj /CN=node-\(node) -addext \(names) -keyout \(own).key -out \(own).csr", in: directory)
     try run(
       "x509 -req -in \(own).csr -copy_extensions copy -CA \(root) -CAkey \(authority).key -CAcreateserial -days 2 -out \(own).pem",
       in: directory)

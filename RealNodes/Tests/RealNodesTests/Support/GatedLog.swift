@@ -62,6 +62,7 @@ struct GatedLog: ServerStorage {
     try base.prepareToSplit(at: snapshot, trailingEntries: trailingEntries)
   }
   mutating func split(at index: LogIndex) throws(StorageError) { try base.split(at: index) }
+  func checkLocation() throws(StorageError) { try base.checkLocation() }
   func close() { base.close() }
   func initialState() throws(StorageError) -> InitialState { try base.initialState() }
   func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {

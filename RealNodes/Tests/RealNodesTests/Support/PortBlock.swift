@@ -20,12 +20,15 @@ enum PortBlock {
   static let seventhCompatibilityClusterPort = 31_860
   /// The same for the two clusters of release 0.10.
   static let eighthCompatibilityClusterPort = 29_260
+  /// The same for the two clusters of release 0.11.
+  static let ninthCompatibilityClusterPort = 28_260
 
   private static let size = 320
   private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { first in
     [
       compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort, fourthCompatibilityClusterPort,
       fifthCompatibilityClusterPort, sixthCompatibilityClusterPort, seventhCompatibilityClusterPort, eighthCompatibilityClusterPort,
+      ninthCompatibilityClusterPort,
     ]
     .allSatisfy { abs(first - $0) >= size }
   }

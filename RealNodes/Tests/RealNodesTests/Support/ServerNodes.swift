@@ -2,9 +2,10 @@ import Foundation
 import Logging
 import Raft
 import RaftRecording
-import RaftServer
 import RaftStorage
 import Testing
+
+@testable import RaftServer
 
 /// A state machine that records commands in the order in which they were applied.
 struct History: StateMachine {
@@ -85,7 +86,6 @@ actor ServerNodes {
     options.frameByteCountMax = Self.frameByteCountMax
     var config = ServerConfig(id: id, members: members.map { Dictionary(uniqueKeysWithValues: $0.map { ($0, address(of: $0)) }) } ?? [:])
     config.tick = .milliseconds(10)
-    config.startupWaitTicks = 0
     configure(&config)
     adjust(&config)
     var logger = Logger(label: "test")
@@ -118,6 +118,14 @@ actor ServerNodes {
       for node in nodes.values { while (try? await node.read { _ in }) == nil { try await Task.sleep(for: .milliseconds(10)) } }
       if let leader = await nodes[1]?.status.softState.leader { return (leader, NodeID(leader.value % 3 + 1)) }
     }
+  }
+
+  /// Lets a founder give the answer that the first election needs, and stops it again.
+  func introduce(_ id: NodeID, security: (any ConnectionSecurity)? = nil) async throws {
+    let others = Array(nodes.values)
+    try start(id, security: security, mayCampaign: false)
+    for node in others { try await eventually("the founder's answer") { await !node.awaitedFounders.contains(id) } }
+    try await stop(id)
   }
 
   /// Changes every link from every running node.

@@ -85,7 +85,7 @@ actor ServerProcesses {
 
   private func launch(_ node: Int, _ words: [String], hasMoved: Bool, output: Int32? = nil, initializes: Bool = true) throws {
     let isEmpty = !FileManager.default.fileExists(atPath: data(of: node).appending(path: "log").path)
-    // The status is ignored, because release 0.10 neither knows nor needs the flag.
+    // The status is ignored, because some tests expect the start to be refused.
     if initializes && isEmpty && !options.contains("--restore") { _ = try Shell.runBlocking(words + options + ["--init"]) }
     let command = words + options + (hasMoved ? ["--moved"] : [])
     processes[node] =

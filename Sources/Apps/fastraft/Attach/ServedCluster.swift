@@ -64,6 +64,9 @@ struct ServedCluster {
     return try FaultSender(addresses: [String(words[0])], tokenFile: String(words[2]))
   }
 
+  /// Whether the supervisor has found no data, and founded a cluster. Call ``addresses()`` first.
+  var isNew: Bool { printed.split(separator: "\n").contains { $0.hasPrefix("founded a new") } }
+
   var isRunning: Bool { process.isRunning }
 
   /// The first error that the supervisor has printed about the cluster or one of its nodes, if any.

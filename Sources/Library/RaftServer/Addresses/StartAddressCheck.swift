@@ -11,11 +11,10 @@
     /// The node's address in the configured members, if those have founded its cluster.
     let foundingAddress: String?
 
-    /// Throws unless the node belongs at `address`.
-    func check(_ address: String) throws(StartupError) {
-      if allows(address) { return }
+    /// The error for an address at which the node does not belong.
+    func refusal(at address: String) -> StartupError {
       let former: String = loggedAddress.map { "its log has the address \($0)" } ?? "it was initialized for another address"
-      throw StartupError(
+      return StartupError(
         settings: "the data directory of node \(id) does not belong at \(address): \(former). If the node has moved, and will never run at "
           + "its old address again, start it once with --moved. To make a copy for staging, restore a backup instead")
     }

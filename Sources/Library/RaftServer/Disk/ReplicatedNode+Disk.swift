@@ -17,6 +17,25 @@
       logger.error("the disk has not finished a write for a long time; the node is paused until it does")
     }
 
+    /// Stops a node whose directory is gone, even if it has nothing to write.
+    func watchStorage() {
+      let intervalTicks: Int = 4
+      guard now % intervalTicks == 0, !isCheckingStorage else { return }
+      isCheckingStorage = true
+      startJob { server in
+        try? await server.checkStorageLocation()
+        server.isCheckingStorage = false
+      }
+    }
+
+    /// Throws unless the storage's path still leads to this node's files. Another node's directory may have taken its place.
+    func checkStorageLocation() async throws {
+      do { try await disk.run { try $0.checkLocation() } } catch {
+        if disk.summary.isBroken { fail(error) }
+        throw error
+      }
+    }
+
     /// Runs a write on the disk's thread. If `isTimed`, measures it, and logs it if it takes longer than the longest election timeout.
     func writeToDisk(isTimed: Bool, _ body: @escaping @Sendable (inout Store) throws -> Void) async throws {
       let duration: Duration = try await disk.run { storage in try ContinuousClock().measure { try body(&storage) } }

@@ -41,6 +41,10 @@
     /// file.
     var snapshotDirectory: String? { get }
 
+    /// Throws if the storage's files were deleted, moved or replaced since it was opened; ``isBroken`` must then be true. The node calls
+    /// this several times a second, and before it writes to ``snapshotDirectory``.
+    func checkLocation() throws(StorageError)
+
     /// Releases the storage.
     func close()
   }
@@ -57,6 +61,9 @@
 
     /// By default, there is no directory. Snapshots are then held in memory, and each must fit in one message.
     public var snapshotDirectory: String? { nil }
+
+    /// The default implementation does nothing.
+    public func checkLocation() throws(StorageError) {}
 
     /// By default, reports that nothing was truncated.
     public var truncatedByteCount: Int { 0 }

@@ -5,14 +5,13 @@
     /// The configured election timeout.
     var electionTimeout: Duration { config.tick * config.raft.electionTicks }
 
-    var mayCampaign: Bool { !hasPredecessorsVote && !awaitsFirstEntries }
+    var mayCampaign: Bool { !hasPredecessorsVote && !awaitsFirstEntries && awaitedFounders.isEmpty }
 
     /// Passes a tick on to Raft, unless the node is paused or its election timeout has grown.
     func tickRaft() {
       // A lease is measured in ticks, so it would never expire at a paused leader.
       let mayHoldLease: Bool = config.raft.readOnlyOption == .leaseBased && node.basicStatus.softState.role == .leader
-      let isPaused: Bool = diskProblem != nil || isAwaitingWitnesses
-      if isPaused && !mayHoldLease { return }
+      if diskProblem != nil && !mayHoldLease { return }
       // The node must not campaign, but its leader's lease must still expire, so that it can vote.
       if !mayCampaign { return node.tickQuiesced() }
       let factor: Int = elections.factor
@@ -23,6 +22,7 @@
     /// That this node holds no elections, or that they keep failing, and the known causes.
     var electionProblems: [String] {
       if awaitsFirstEntries { return ["a peer's cluster is already founded, so this node waits for that cluster's leader"] }
+      if let foundingProblem { return [foundingProblem] }
       let count: Int = elections.failureCount
       if count == 0 { return [] }
       let failures: String = count == 1 ? "an election has failed" : "\(count) elections in a row have failed"

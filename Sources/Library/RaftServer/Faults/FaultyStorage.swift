@@ -58,6 +58,8 @@
 
     /// The size of the wrapped storage.
     public var byteCount: Int { base.byteCount }
+    /// Checks the wrapped storage.
+    public func checkLocation() throws(StorageError) { try base.checkLocation() }
     /// Closes the wrapped storage.
     public func close() { base.close() }
     /// The initial state of the wrapped storage.

@@ -122,7 +122,8 @@
     private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
       if let security: any ConnectionSecurity = options.security {
         guard isPermitted(head, by: security, on: context.channel) else {
-          return reject(head, with: .init(status: 403, text: "this certificate is not valid for clients"))
+          let role: ConnectionRole = isForObservers(head) ? .observer : .client
+          return reject(head, with: .init(status: 403, text: "this \(security.refusal(of: role))"))
         }
       } else if let objection: String = origins.objection(to: head.headers) {
         return reject(head, with: .init(status: 403, text: objection))
@@ -143,10 +144,14 @@
     private func isPermitted(_ head: HTTPRequestHead, by security: any ConnectionSecurity, on channel: any Channel) -> Bool {
       isClient = isClient ?? security.permits(.client, on: channel)
       if isClient == true { return true }
+      return isForObservers(head) && security.permits(.observer, on: channel)
+    }
+
+    private func isForObservers(_ head: HTTPRequestHead) -> Bool {
       let path: [UInt8] = Array(Self.path(in: head.uri).utf8.prefix { $0 != UInt8(ascii: "?") })
       let isRead: Bool = head.method == .GET || head.method == .HEAD
       let isObserverPath: Bool = options.observerPaths.contains { $0.utf8.elementsEqual(path) }
-      return isRead && isObserverPath && security.permits(.observer, on: channel)
+      return isRead && isObserverPath
     }
 
     private func reject(_ head: HTTPRequestHead, with response: HTTPListener.Response) {

@@ -46,6 +46,8 @@
       static let unstoredAddress = Flags(rawValue: 32)
       /// The sender's cluster was restored from a backup. Release 0.10 does not set this flag.
       static let restored = Flags(rawValue: 64)
+      /// The sender was initialized to join a cluster, and has no entries yet. Releases 0.10 and 0.11 do not set this flag.
+      static let joining = Flags(rawValue: 128)
     }
 
     /// The version of the protocol between servers, which is the same since release 0.10.

@@ -10,8 +10,15 @@
     static func ownState(of node: NodeID, evidence: String) -> DataLossError {
       DataLossError(
         description: "node \(node) has lost acknowledged state: \(evidence). If its real data directory still exists, start the node from "
-          + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and a new directory. If most "
-          + "nodes have stopped, restore a backup made from one of their directories")
+          + "that directory. Otherwise remove node \(node) from the cluster, and add a node with a new id and a new directory. If no "
+          + "majority is left, restore a backup made from a node that has lost nothing, such as the one that has noticed this loss")
+    }
+
+    /// The error for a node with a ``PeerLoss``, whose log the leader is about to replace.
+    static func lastCopy(lostBy peer: NodeID, leader: NodeID) -> DataLossError {
+      DataLossError(
+        description: "node \(peer) has lost acknowledged state, so leader \(leader) may lack acknowledged writes, and it is about to "
+          + "replace this node's log. Keep this data directory, and make a backup from it: it may hold the only copy")
     }
 
     /// The error that a node reports when the leader's log is missing an entry that the node has committed.

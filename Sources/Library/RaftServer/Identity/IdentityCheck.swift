@@ -12,8 +12,8 @@
       case refuse(String)
       /// This node is a witness against the peer.
       case refuseDirectory(String)
-      /// This node has lost state, and marks its directory.
-      case stopForGood(evidence: String)
+      /// This node has lost state, and marks its directory. It refuses the peer with `reply`.
+      case stopForGood(evidence: String, reply: String)
     }
 
     let id: NodeID
@@ -21,8 +21,12 @@
     let generation: UInt64?
     let origin: Origin?
     let otherVoters: Set<NodeID>
-    /// Whether this directory has never taken part in an election, so that stopping the node costs no data.
+    /// Whether this directory has never taken part in an election.
     let isUnused: Bool
+    /// Whether the node has neither voted nor acknowledged anything since it started.
+    let isProvisional: Bool
+    /// Whether this node is a founder that no leader has reached yet.
+    let isFounding: Bool
     /// Whether a cluster reached this joiner in an earlier run, and only the peers that it remembers can tell it which.
     let hasForgottenCluster: Bool
 
@@ -38,16 +42,20 @@
       }
       if let objection { return .refuseDirectory(objection) }
       if isWitness {
-        if isNamedVoter, let stop: Verdict = stop(byWitness: peer, credentials) { return stop }
         let causes: String = "either node \(peer) is left over from an earlier cluster, or node \(id) has lost its data"
-        return .refuse("node \(peer) remembers node \(id) with a different data directory; \(causes)")
+        let reply: String = "\(opening(to: peer, credentials)), with a different data directory; \(causes)"
+        guard isNamedVoter, !credentials.flags.contains(.removed) else { return .refuse(reply) }
+        return .stopForGood(evidence: "node \(peer) remembers this node with a different data directory", reply: reply)
       }
       if hasOtherOrigin(peer, credentials) {
         return .refuse("nodes \(id) and \(peer) belong to clusters that were founded separately; a new member needs a new directory")
       }
       if let memory: Credentials.Memory = credentials.receiver, let evidence: String = identity.rollback(accordingTo: memory, of: peer) {
-        if isNamedVoter { return .stopForGood(evidence: evidence) }
-        return .refuse("node \(peer) remembers another run of node \(id); either it has met a copy of node \(id), or this is an old copy")
+        let reply: String = "\(opening(to: peer, credentials)); either it has met a copy of node \(id), or this is an old copy"
+        return isNamedVoter ? .stopForGood(evidence: evidence, reply: reply) : .refuse(reply)
+      }
+      if isFounding && otherVoters.contains(peer) && credentials.flags.contains(.joining) {
+        return .refuse("node \(peer) was initialized with --join, but is a founder in the --members of node \(id)")
       }
       if hasForgottenCluster && identity.peers[peer] == nil {
         return .refuse("node \(id) waits for the cluster that reached it first; to join another, it needs a new directory")
@@ -55,19 +63,14 @@
       return .accept
     }
 
-    /// Returns why this node must stop because of a peer with another ``ClusterID``, if it must. A new directory derives its ID from
-    /// the configured members, so that ID is wrong if the node's cluster was restored or has moved.
-    func stop(byForeign peer: NodeID, _ credentials: Credentials, isNamed: Bool) -> Verdict? {
-      // Restoring a backup replaces the original cluster on purpose.
-      guard isUnused, generation == nil else { return nil }
-      guard isNamed, otherVoters.contains(peer), credentials.flags.contains(.hasGeneration) else { return nil }
-      return stop(byWitness: peer, credentials)
-    }
-
-    private func stop(byWitness peer: NodeID, _ credentials: Credentials) -> Verdict? {
-      let isDiscredited: Bool = credentials.flags.contains(.removed) || identity.objection(to: credentials.sender, of: peer) != nil
-      guard identity.isOtherDirectory(rememberedIn: credentials), !isDiscredited else { return nil }
-      return .stopForGood(evidence: "node \(peer) remembers this node with a different data directory")
+    /// Begins the refusal of a peer that remembers state which this directory lacks. It is an admission, unless the directory has
+    /// certainly not voted in the peer's cluster since the loss.
+    private func opening(to peer: NodeID, _ credentials: Credentials) -> String {
+      let isFirstRunSinceLoss: Bool = credentials.receiver?.identity.runID == identity.previousRunID
+      let sharesOrigin: Bool = origin != nil && origin == credentials.origin
+      let hasStayedApart: Bool = identity.isOtherDirectory(rememberedIn: credentials) && !sharesOrigin
+      let isHarmless: Bool = isUnused || hasStayedApart || (isFirstRunSinceLoss && isProvisional)
+      return isHarmless ? "node \(peer) remembers another state of node \(id)" : PeerLoss.admission(by: id, to: peer)
     }
 
     private func hasOtherOrigin(_ peer: NodeID, _ credentials: Credentials) -> Bool {

@@ -14,7 +14,8 @@
     private var identityCheck: IdentityCheck {
       IdentityCheck(
         id: config.raft.id, identity: identity, generation: state.cluster.generation, origin: origin, otherVoters: otherVoters,
-        isUnused: isUnused, hasForgottenCluster: node.storage.lastIndex() == 0 && !identity.peers.isEmpty && acceptedPeers.isEmpty)
+        isUnused: isUnused, isProvisional: runs.confirmedAt == nil, isFounding: isFounding,
+        hasForgottenCluster: node.storage.lastIndex() == 0 && !identity.peers.isEmpty && acceptedPeers.isEmpty)
     }
 
     func credentials(for peer: NodeID) -> Credentials {
@@ -24,6 +25,7 @@
       if state.cluster.generation ?? 0 > 0 { credentials.flags.insert(.hasGeneration) }
       if state.cluster.generation != nil { credentials.flags.insert(.restored) }
       if isRemoved { credentials.flags.insert(.removed) }
+      if node.storage.lastIndex() == 0 { credentials.flags.insert(.joining) }
       credentials.origin = origin
       if let listeningAddress, let stored: String = state.cluster.addresses[config.raft.id] {
         credentials.addAddress(stored: stored, listening: listeningAddress, appliedIndex: state.appliedIndex)
@@ -36,24 +38,18 @@
     func check(_ text: String, of peer: NodeID, isNamed: Bool) throws -> Credentials {
       // The peer shows the latest reason to its operator, so keep giving the real one while this node stops.
       if let refusal: StartupError = failure as? StartupError { throw refusal }
-      if phase == .ended || failure != nil { throw ServerError.notRunning }
+      if phase == .ended || (failure != nil && !owesAdmission) { throw ServerError.notRunning }
       if Credentials.isFromUnsupportedRelease(text) { throw PeerRejection.unsupportedRelease(of: peer) }
       guard let credentials = Credentials(text) else { throw PeerRejection("node \(peer) sent malformed credentials") }
       try checkTrack(of: peer, credentials)
       try obey(identityCheck.verdict(on: peer, credentials, isNamed: isNamed), on: peer)
+      if failure != nil { throw ServerError.notRunning }
       if credentials.sender.stateMachineVersion < state.cluster.stateMachineVersion {
         throw PeerRejection(
           "node \(peer) supports state machine version \(credentials.sender.stateMachineVersion), but the cluster uses "
             + "\(state.cluster.stateMachineVersion); upgrade node \(peer)")
       }
       return credentials
-    }
-
-    /// Considers a peer that was refused for its ``ClusterID``.
-    func weighForeignPeer(_ peer: NodeID, _ text: String, isNamed: Bool) {
-      guard phase != .ended, failure == nil, let credentials = Credentials(text) else { return }
-      guard let verdict: IdentityCheck.Verdict = identityCheck.stop(byForeign: peer, credentials, isNamed: isNamed) else { return }
-      try? obey(verdict, on: peer)
     }
 
     private func obey(_ verdict: IdentityCheck.Verdict, on peer: NodeID) throws {
@@ -63,9 +59,11 @@
         refusals.add(reason, of: peer, at: now)
         throw PeerRejection(reason)
       case .refuseDirectory(let reason): throw PeerRejection(reason, presentsCredentials: true)
-      case .stopForGood(let evidence): stop(havingLostState: evidence)
+      case .stopForGood(let evidence, let reply):
+        if failure == nil { stop(havingLostState: evidence) }
+        if PeerLoss.isAdmission(reply, by: config.raft.id, to: peer) { owesAdmission = true }
+        throw PeerRejection(reply)
       }
-      throw failure ?? ServerError.notRunning
     }
 
     /// Rule R17: all nodes must agree on whether the fast track is on. If a node that is joining disagrees, it is the one that is wrong.
@@ -111,7 +109,10 @@
       saveIdentity()
     }
 
-    func connectionRefused(by peer: NodeID, reason: String) { refusals.add(reason, of: peer, at: now) }
+    func connectionRefused(by peer: NodeID, reason: String) {
+      refusals.add(reason, of: peer, at: now)
+      notePeerLoss(in: reason, from: peer)
+    }
 
     /// Whether messages are waiting for the identity to be durable.
     var needsIdentitySync: Bool { !unsavedPeers.isEmpty || isJoinIndexUnsaved }
@@ -143,41 +144,6 @@
       releaseDelayedMessages()
       scheduleWork()
       return true
-    }
-
-    /// Stops this node if `message` proves that this node or the leader has lost acknowledged entries. Only appends and heartbeats from the
-    /// current term or a later term are checked.
-    func checkForDataLoss(_ message: Message) {
-      guard message.kind == .heartbeat || message.kind == .append, message.term >= node.basicStatus.hardState.term else { return }
-      if message.kind == .heartbeat {
-        // The commit index in a heartbeat never exceeds the index that the receiver has acknowledged.
-        let (acknowledged, last): (LogIndex, LogIndex) = (max(message.commit, message.fastCommit), node.storage.lastIndex())
-        if acknowledged <= last { return }
-        stop(havingLostState: "it acknowledged index \(acknowledged) to node \(message.from), but its log ends at \(last)")
-      } else if message.index <= storedCommit {
-        // Find the message's last entry at or below this node's commit index, and compare only that entry with the local log. If it
-        // matches, the earlier entries also match, by the Log Matching Property.
-        let last: Entry? = message.entries.last { $0.index <= storedCommit }
-        let (index, term): (LogIndex, Term) = (last?.index ?? message.index, last?.term ?? message.logTerm)
-        let comparable: LogIndex = max(index, node.storage.firstIndex() - 1)
-        guard let ownTerm: Term = try? node.storage.term(at: comparable) else { return }
-        var conflicts: Bool = comparable == index ? term != ownTerm : term > ownTerm
-        // Compare the data too. Nodes that lost their state may have elected a second leader for the same term, so equal terms do not prove
-        // that the entries are equal.
-        if let last, let own: Entry = try? node.storage.entries(from: index, to: index + 1, sizeInBytesMax: .max).first,
-          own.data != last.data
-        {
-          conflicts = true
-        }
-        if conflicts { fail(DataLossError.clusterState(leader: message.from, index: storedCommit)) }
-      }
-    }
-
-    func stop(havingLostState evidence: String) {
-      identity.evidenceOfLoss = evidence
-      // Save the evidence of data loss. A failed write can be ignored, because the peers will reject this node after a restart anyway.
-      disk.runAndWait { [bytes = identity.encoded] in try $0.saveMetadata(bytes, mustSync: true) }
-      fail(DataLossError.ownState(of: config.raft.id, evidence: evidence))
     }
   }
 #endif

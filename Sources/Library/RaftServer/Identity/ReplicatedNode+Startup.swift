@@ -5,12 +5,6 @@
 
   /// The checks that a node makes before its first write, so that a start that is refused changes nothing.
   extension ReplicatedNode {
-    /// Whether the election timer is held so that witnesses can connect first. See ``ServerConfig/startupWaitTicks``.
-    var isAwaitingWitnesses: Bool {
-      if now > config.startupWaitTicks || node.basicStatus.softState.leader != nil { return false }
-      return isUnused && !otherVoters.allSatisfy { identity.peers[$0] != nil }
-    }
-
     /// Reads the node's identity from storage. Then records this start of the node as a new run in the identity's history.
     static func beginRun(on storage: Store, config: ServerConfig) throws -> StorageIdentity {
       guard try storage.isInitialized else { throw StartupError.emptyStorage(of: config.raft.id) }
@@ -40,12 +34,20 @@
       let check = StartAddressCheck(
         id: id, identity: identity, loggedAddress: stored.addresses[id],
         foundingAddress: stored.wasFounded(by: config.members) ? config.members[id] : nil)
-      guard config.hasMoved else { return try check.check(address) }
-      if check.allows(address) { logger.warning("--moved is not needed; remove it, or a copy of this directory would pass for a move") }
+      if check.allows(address) {
+        if config.hasMoved { logger.warning("--moved is not needed; remove it, or a copy of this directory would pass for a move") }
+        return
+      }
+      if config.hasMoved { return }
+      // Before the first election, another address is more likely a corrected list of members than a move.
+      if stored.isUnused && !config.members.isEmpty { throw MembersCheck(config: config, stored: stored).otherInitialization }
+      throw check.refusal(at: address)
     }
 
     static func compareMembers(of config: ServerConfig, with stored: StoredCluster, logger: Logger) throws {
-      let strangers: [NodeID] = try stored.strangers(among: config.members)
+      let check = MembersCheck(config: config, stored: stored)
+      try check.check()
+      let strangers: [NodeID] = check.strangers
       if !strangers.isEmpty { logger.warning("the configured members \(strangers) are not in the stored cluster; listing them adds none") }
     }
   }

@@ -28,15 +28,6 @@
 
       func connectionRefused(by peer: NodeID, reason: String) { node?.assumeIsolated { $0.connectionRefused(by: peer, reason: reason) } }
 
-      func foreignPeerRefused(_ peer: NodeID, credentials: String) {
-        node?.assumeIsolated { $0.weighForeignPeer(peer, credentials, isNamed: true) }
-      }
-
-      func foreignPeerAnswered(_ reply: Handshake, at address: String) {
-        guard let credentials: String = reply.credentials else { return }
-        node?.assumeIsolated { $0.weighForeignPeer(reply.from, credentials, isNamed: $0.givenAddresses(of: reply.from).contains(address)) }
-      }
-
       func peerAnswered(_ reply: Handshake, at address: String) { node?.assumeIsolated { $0.peerAnswered(reply, at: address) } }
 
       func locate(_ caller: Handshake, completion: @escaping @Sendable (Result<String, any Error>) -> Void) {

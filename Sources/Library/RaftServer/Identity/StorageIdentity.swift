@@ -26,6 +26,8 @@
     /// The evidence that this node's storage has lost acknowledged state, if any. It is persisted so that the node refuses to restart even
     /// if the peer that reported the loss is down.
     var evidenceOfLoss: String?
+    /// It is persisted because the peer that has admitted the loss stops for good.
+    var peerLoss: PeerLoss?
     /// Whether the node's cluster has a generation (see ``GenerationEntry``). The identity is then saved in format 2, which differs only in
     /// its number, so that releases that would skip the generation entry refuse the storage.
     var isRestored: Bool = false
@@ -37,6 +39,8 @@
     init() {}
 
     var runID: UInt64 { runs.last?.id ?? 0 }
+
+    var previousRunID: UInt64? { runs.dropLast().last?.id }
 
     var remembersAddress: Bool { addressHash != 0 }
 
@@ -107,11 +111,12 @@
   }
 
   extension StorageIdentity {
-    /// The address and the join index are stored as the storage ID and the watermark of a peer with the ID 0, so that earlier releases
-    /// can still read the metadata.
+    /// The address, the peer's loss and the join index are stored as the storage ID, the run and the watermark of a peer with the ID 0, so
+    /// that earlier releases can still read the metadata.
     private var storedPeers: [NodeID: Credentials.Memory] {
-      if joinIndex == 0 && addressHash == 0 { return peers }
-      let nobody = Credentials.Identity(storageID: addressHash, runNumber: 0, runID: 0, stateMachineVersion: 0)
+      if joinIndex == 0 && addressHash == 0 && peerLoss == nil { return peers }
+      let nobody = Credentials.Identity(
+        storageID: addressHash, runNumber: peerLoss?.lastIndex ?? 0, runID: peerLoss?.peer.value ?? 0, stateMachineVersion: 0)
       var stored: [NodeID: Credentials.Memory] = peers
       stored[noNode] = Credentials.Memory(identity: nobody, watermark: Watermark(index: joinIndex))
       return stored
@@ -152,6 +157,9 @@
       let nobody: Credentials.Memory? = peers.removeValue(forKey: noNode)
       addressHash = nobody?.identity.storageID ?? 0
       joinIndex = nobody?.watermark.index ?? 0
+      if let run: Credentials.Identity = nobody?.identity, run.runID != 0 {
+        peerLoss = PeerLoss(peer: NodeID(run.runID), lastIndex: run.runNumber)
+      }
       evidenceOfLoss = buffer.readableBytes == 0 ? nil : String(buffer: buffer)
     }
   }

@@ -11,6 +11,12 @@
     public let contactedNodes: Set<NodeID>
     /// Whether the fast track is on. Nil if the node has never seen a leader, and may still change that setting.
     public let usesFastTrack: Bool?
+    /// How this storage was found to have lost acknowledged state, if it was. Prefer another node's storage for a backup.
+    public let evidenceOfLoss: String?
+    /// A voter that has lost acknowledged state, if this storage may hold the only copy of that state.
+    public let voterWithLostState: NodeID?
+    /// Whether the node has never seen an election.
+    let isUnused: Bool
     /// The latest address of each node in the log, including former members.
     private(set) var addresses: [NodeID: String]
     private let founders: String
@@ -31,6 +37,9 @@
       let latest: Snapshot = try storage.snapshot()
       let hardState: HardState = try storage.initialState().hardState
       usesFastTrack = hardState.term > 1 ? hardState.incarnation > 0 : nil
+      isUnused = hardState.term <= 1
+      evidenceOfLoss = identity.evidenceOfLoss
+      voterWithLostState = identity.peerLoss?.peer
       (founders, contactedNodes) = (try storage.founders(cluster), Set(identity.peers.keys))
       (voters, knownNodes) = (Set(latest.confState.voters), Set(identity.peers.keys).union(latest.confState.all))
       addresses = cluster.addresses
@@ -47,15 +56,5 @@
 
     /// Whether the cluster was founded with exactly these members and addresses.
     public func wasFounded(by members: [NodeID: String]) -> Bool { founders == ClusterInfo.founders(members) }
-
-    /// Returns the nodes in `members` that this cluster has never had. Throws if they are a majority of `members`, because they would then
-    /// found a second cluster when they start with the same list.
-    func strangers(among members: [NodeID: String]) throws -> [NodeID] {
-      let strangers: [NodeID] = wasFounded(by: members) ? [] : members.keys.filter { !knownNodes.contains($0) }.sorted()
-      if strangers.count <= members.count / 2 { return strangers }
-      throw StartupError(
-        settings: "the stored cluster has the voters \(voters.sorted()), so the configured members \(strangers) would found a second "
-          + "cluster. Start this node with its original members, let each new node join, and add it with a membership change")
-    }
   }
 #endif

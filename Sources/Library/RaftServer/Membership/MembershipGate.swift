@@ -186,13 +186,18 @@
       if !unknown.isEmpty { return verdict(onMovesIn: request, view, isExpired: isExpired) ?? .addLearners(unknown) }
       if let node: NodeID = newcomers.first(where: { !responds($0) }) ?? newcomers.first(where: { !hasCaughtUp($0, view) }) {
         let next: String = view.cluster.awaitingPromotion.contains(node) ? "it will be promoted" : "repeat the request"
-        let address: String = view.cluster.addresses[node] ?? "its address"
-        let silence: String = view.refusals[node].map { "cannot be connected at \(address) (\($0))" } ?? "does not respond at \(address)"
-        let problem: String = responds(node) ? "is still catching up" : silence
+        let problem: String = responds(node) ? "is still catching up" : Self.silence(of: node, view)
         return .wait(
           MembershipRefusal(
             reason: responds(node) ? .catchingUp : .unreachable,
             description: "node \(node) \(problem), so it is a learner without a vote; \(next) once it has caught up"))
+      }
+      // Adding a voter again changes nothing, so it must not pass for the replacement of a node that is lost.
+      let added: [NodeID] = request.change.changes.filter { $0.kind == .addNode }.map(\.node)
+      if let node: NodeID = added.first(where: { voters.contains($0) && !moves($0) && !responds($0) }) {
+        let advice: String = "if it has lost its data, remove it, and add a node with a new id"
+        let description: String = "node \(node) is already a voter, but \(Self.silence(of: node, view)); \(advice)"
+        return .wait(MembershipRefusal(reason: .unsafe, description: description))
       }
       if let refusal: Verdict = verdict(onMajorityOf: voters, without: voters.filter { !responds($0) }) { return refusal }
       if let verdict: Verdict = verdict(onMovesIn: request, view, isExpired: isExpired) { return verdict }
@@ -201,6 +206,11 @@
       let probes: [NodeID: ProbeResult] = history[request.note.request].probeResults
       let doubtful: Set<NodeID> = voters.filter { !responds($0) || (moves($0) && probes[$0] != .expectedNode) }
       return verdict(onMajorityOf: voters, without: doubtful) ?? .admit
+    }
+
+    private static func silence(of node: NodeID, _ view: View) -> String {
+      let address: String = view.cluster.addresses[node] ?? "its address"
+      return view.refusals[node].map { "cannot be connected at \(address) (\($0))" } ?? "does not respond at \(address)"
     }
 
     /// Returns nil if the other voters are a majority.

@@ -7,7 +7,8 @@
     public struct Reason: Hashable, Sendable {
       let code: UInt8
 
-      /// The change could leave the cluster without a reachable majority, cut off a member, or undo a later removal.
+      /// The change could leave the cluster without a reachable majority, cut off a member, or undo a later removal. Or it adds a
+      /// node that is already a voter, and does not respond.
       public static let unsafe: Reason = Reason(code: 0)
       /// A new voter has been added as a learner, but does not respond.
       public static let unreachable: Reason = Reason(code: 1)

@@ -9,9 +9,6 @@
     /// Takes the place of ``PeerVerifier/check(_:of:)``.
     func check(_ peer: Handshake) throws
 
-    /// Takes the place of ``PeerVerifier/foreignPeerRefused(_:credentials:)``.
-    func foreignPeerAnswered(_ reply: Handshake, at address: String)
-
     /// Finds the address at which to call `caller` back, which may take a call. Fails unless `caller` answers at an address that counts.
     /// `completion` runs on the transport's executor, at once if the answer is known.
     func locate(_ caller: Handshake, completion: @escaping @Sendable (Result<String, any Error>) -> Void)

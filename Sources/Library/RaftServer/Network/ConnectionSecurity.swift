@@ -11,11 +11,29 @@
 
     /// Whether the other side may act in `role`. Called on the connection's event loop, after data has arrived.
     func permits(_ role: ConnectionRole, on channel: any Channel) -> Bool
+
+    /// What a certificate needs for `role`, such as "the URI fastraft:client". A refusal names it.
+    func requirement(for role: ConnectionRole) -> String?
   }
 
   extension ConnectionSecurity {
     /// Permits every role.
     public func permits(_ role: ConnectionRole, on channel: any Channel) -> Bool { true }
+
+    /// Names no requirement.
+    public func requirement(for role: ConnectionRole) -> String? { nil }
+
+    /// The words after "this" or "its" that refuse a connection which is not permitted `role`.
+    func refusal(of role: ConnectionRole) -> String {
+      let holder: String =
+        switch role {
+        case .node(let node): "node \(node)"
+        case .client: "clients"
+        case .observer: "observers"
+        }
+      let advice: String = requirement(for: role).map { "; it needs \($0)" } ?? ""
+      return "certificate is not valid for \(holder)\(advice)"
+    }
   }
 
   /// The role of the remote side of a connection.

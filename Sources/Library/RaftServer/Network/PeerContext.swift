@@ -67,8 +67,7 @@
     /// Throws unless the sender of `handshake` may exchange messages with this node. If it is a reply, `called` is where it came from.
     func check(_ handshake: Handshake, called: String? = nil, on channel: any Channel) throws {
       if let mismatch: String = cluster.mismatch(with: ClusterID(handshake.cluster), isEitherRestored: isEitherRestored(handshake)) {
-        let mayHaveLostData: Bool = reportForeignPeer(handshake, called: called, on: channel)
-        throw PeerRejection(mismatch, presentsCredentials: mayHaveLostData)
+        throw PeerRejection(mismatch)
       }
       if handshake.to != node { throw PeerRejection("it is trying to reach node \(handshake.to); this is node \(node)") }
       if handshake.from == node {
@@ -89,23 +88,9 @@
       return both.contains { !$0.flags.isDisjoint(with: [.restored, .hasGeneration]) }
     }
 
-    /// Reports a peer that is refused only for its founders, and returns whether it is one.
-    private func reportForeignPeer(_ handshake: Handshake, called: String?, on channel: any Channel) -> Bool {
-      let isForThisNode: Bool = ClusterID(handshake.cluster).name == cluster.name && handshake.to == node && handshake.from != node
-      let isAuthentic: Bool = options.security?.permits(.node(handshake.from), on: channel) ?? true
-      guard isForThisNode, isAuthentic, let credentials: String = handshake.credentials else { return false }
-      if let addressVerifier {
-        if let called { addressVerifier.foreignPeerAnswered(handshake, at: called) }
-      } else {
-        verifier?.foreignPeerRefused(handshake.from, credentials: credentials)
-      }
-      return true
-    }
-
     func checkCertificate(of peer: NodeID, on channel: any Channel) throws {
-      if options.security?.permits(.node(peer), on: channel) == false {
-        throw PeerRejection("its certificate is not valid for node \(peer)")
-      }
+      guard let security: any ConnectionSecurity = options.security, !security.permits(.node(peer), on: channel) else { return }
+      throw PeerRejection("its \(security.refusal(of: .node(peer)))")
     }
   }
 #endif

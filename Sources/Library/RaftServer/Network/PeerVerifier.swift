@@ -16,19 +16,13 @@
     /// Records the credentials of `peer`, or throws if the connection must be closed.
     func accept(_ credentials: String, of peer: NodeID) throws
 
-    /// Reports that a connection to `peer` was refused by either side, so that the node can tell its operator why.
+    /// Reports that a connection to `peer` was refused by either side, so that the node can tell its operator why. If the peer refused,
+    /// pass the description of its error unchanged: it may say that the peer has lost state.
     func connectionRefused(by peer: NodeID, reason: String)
-
-    /// Reports an authenticated peer that wanted to reach this node, and was refused only because its cluster has other founders (see
-    /// ``Transport/setFounders(_:)``). Its credentials may show that this node belongs to that cluster and has lost its data.
-    func foreignPeerRefused(_ peer: NodeID, credentials: String)
   }
 
   extension PeerVerifier {
     /// The default implementation does nothing.
     public func connectionRefused(by peer: NodeID, reason: String) {}
-
-    /// The default implementation does nothing.
-    public func foreignPeerRefused(_ peer: NodeID, credentials: String) {}
   }
 #endif

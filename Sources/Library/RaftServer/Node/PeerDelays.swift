@@ -11,11 +11,13 @@
 
   extension ReplicatedNode {
     /// Pings the voters while elections fail, to find the cause. A leader pings its learners, to tell their distance from their backlog.
-    /// A follower pings its leader, to learn whether its own messages arrive.
+    /// A follower pings its leader, to learn whether its own messages arrive. A node without a leader pings the voters, to learn whether
+    /// they have removed it.
     func pingPeers() {
       guard now % config.raft.electionTicks == 0 else { return }
       var peers: Set<NodeID> = []
-      if elections.failureCount > 0 { peers.formUnion(state.members.voters + state.members.votersOutgoing) }
+      let mayBeRemoved: Bool = node.basicStatus.softState.leader == nil && !isRemoved
+      if elections.failureCount > 0 || mayBeRemoved { peers.formUnion(state.members.voters + state.members.votersOutgoing) }
       if node.basicStatus.softState.role == .leader { peers.formUnion(state.members.learners) }
       if let leader: NodeID = node.basicStatus.softState.leader, acceptedPeers.contains(leader) {
         peers.insert(leader)
@@ -35,12 +37,15 @@
 
     func answerPing(sentAt tick: Int, by peer: NodeID) {
       signal(.pong(tick: tick, syncMilliseconds: lastSyncDuration.wholeMilliseconds), to: [peer])
+      // If this node has merely missed the peer's addition, the peer has a later membership, and ignores this.
+      if !isCatchingUp && !state.members.names(peer) { signal(.removed(index: state.membershipIndex, request: .unset), to: [peer]) }
     }
 
     func recordPong(from peer: NodeID, pingedAt tick: Int, syncMilliseconds: Int) {
       if peer == node.basicStatus.softState.leader { unansweredPingCount = 0 }
       // A later tick answers a ping from before this node's restart.
       guard tick <= now, state.members.names(peer) else { return }
+      answeredFounders.insert(peer)
       peerDelays[peer] = PeerDelays(roundTripTicks: now - tick, sync: .milliseconds(syncMilliseconds), measuredAt: now)
     }
   }

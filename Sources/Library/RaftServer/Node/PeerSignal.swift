@@ -5,7 +5,7 @@
   enum PeerSignal {
     /// The sender's run is no longer provisional. See ``ProvisionalRuns``.
     case runConfirmed(id: UInt64)
-    /// The entry at `index` has removed the receiver from the cluster. The leader sends it nothing more, so it might never apply that entry.
+    /// The membership at `index` lacks the receiver. The leader sends a removed node nothing more, so it might never apply its removal.
     case removed(index: LogIndex, request: RequestID)
     /// Asks the receiver to sync its commit index, if that has reached the membership change at `index`.
     case storeCommit(index: LogIndex)

@@ -57,7 +57,7 @@
     }
 
     /// Starts an election, as an election timeout would. With pre-vote, the election fails if the other nodes still hear from a leader.
-    /// It does nothing on a node that has joined and is still catching up.
+    /// It does nothing on a node that has joined and is still catching up, or on a founder that still waits for another.
     ///
     /// - Throws: ``ServerError/notRunning``; `RaftError` if the node has halted.
     public func campaign() throws {

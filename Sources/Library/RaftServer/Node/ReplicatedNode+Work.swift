@@ -30,7 +30,7 @@
     private func submitPending() throws {
       let status: BasicStatus = node.basicStatus
       guard let leader: NodeID = status.softState.leader else {
-        proposals.lastRefusal = "there is no leader"
+        proposals.lastRefusal = foundingProblem ?? "there is no leader"
         return
       }
       if !heldProposals.isEmpty && status.leadTransferee == nil && !isThrottled { node.step(batch: heldProposals.release()) }

@@ -82,6 +82,11 @@
     var isJoinIndexUnsaved: Bool = false
     /// The peers whose credentials this node has accepted since it started.
     var acceptedPeers: Set<NodeID> = []
+    /// The voters that have answered a ping since this node started. See ``awaitedFounders``.
+    var answeredFounders: Set<NodeID> = []
+    /// Whether this node has stopped for lost state, and a witness has yet to hear that from it. See ``PeerLoss``.
+    var owesAdmission: Bool = false
+    var isCheckingStorage: Bool = false
     var addressEvidence: [NodeID: AddressEvidence] = [:]
     var ownAddressTest: OwnAddressTest?
     /// The steps of the membership changes that callers are waiting for, oldest first.
@@ -141,7 +146,7 @@
         try latest.isEmpty ? ReplicatedState(stateMachine) : ReplicatedState(restoring: latest, from: snapshots)
       try config.requireSupport(for: state.cluster.stateMachineVersion)
       let stored: StoredCluster = try StoredCluster(storage, cluster: state.cluster, identity: identity)
-      if storage.lastIndex() > 0 { try Self.compareMembers(of: config, with: stored, logger: logger) }
+      try Self.compareMembers(of: config, with: stored, logger: logger)
       if let address: String = (transport as? any ConnectingTransport)?.listeningAddress {
         try Self.check(address: address, config: config, identity: identity, stored: stored, logger: logger)
         identity.remember(address: address)
@@ -220,6 +225,8 @@
         if isHandedOver && proposals.isEmpty && !holdsProposals { break }
         try? await awaitTick()
       }
+      // A witness believes only the answer to a call of its own, and that call is on its way.
+      if owesAdmission { try? await Task.sleep(for: electionTimeout * 4) }
       phase = .ended
       snapshots.cancel()
       transfers.incoming?.events.finish()
@@ -243,7 +250,10 @@
       gate.tick(commit: storedCommit, isLeader: node.basicStatus.softState.role == .leader)
       refusals.expire(at: now)
       tickRaft()
+      askFounders()
       pingPeers()
+      reviewPeerLoss()
+      watchStorage()
       reviewStrayCalls()
       reportHangingDisk()
       // A paused node gives the recorder no ticks.
@@ -293,6 +303,7 @@
       // The node may have been a candidate when it adopted an origin.
       let isVote: Bool = message.kind == .voteResponse || message.kind == .preVoteResponse
       if isVote && awaitsFirstEntries { return }
+      if message.kind == .snapshot && stopsToKeepLog(from: message) { return }
       do { try node.step(message) } catch { logger.debug("message rejected: \(error)", metadata: ["raft.peer": "\(message.from)"]) }
     }
 

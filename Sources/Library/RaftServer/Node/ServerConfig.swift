@@ -6,6 +6,7 @@
     /// The settings of the Raft node. If its seed is 0, the server picks a random one. Storage writes are always asynchronous.
     public var raft: Config
     /// The founding members and their addresses. Every founding member must be given the same list. Empty for a node that joins later.
+    /// The first election waits until all of them have answered.
     ///
     /// ``ServerStorage/initialize(for:at:)`` writes this list to the log. After that, the membership comes from the log, and an address
     /// listed here is tried only when the address in the log is unreachable. A peer may take part at either address.
@@ -31,11 +32,6 @@
     public var proposalsMax: Int = 4_096
     /// The timeout of proposals, reads and membership changes, in ticks.
     public var requestTimeoutTicks: Int = 100
-    /// How many ticks a new founder holds its election timer, so that a voter that remembers an earlier node with its ID can stop it before
-    /// it acknowledges a write. This should exceed the transport's longest pause between attempts to connect.
-    ///
-    /// The node stops waiting once it has met all the voters, or knows a leader.
-    public var startupWaitTicks: Int = 50
     /// The highest version of the state machine that this program supports. See ``StateMachine/upgrade(to:)``. A node refuses to start with a
     /// lower version than it has run with before.
     public var stateMachineVersion: UInt16 = 0

@@ -40,8 +40,8 @@
       expected = expected.dropFirst(bytes.count)
       guard expected.isEmpty else { return }
       timeout?.cancel()
-      if queue.options.security?.permits(.observer, on: context.channel) == false {
-        return refuse("this certificate is not valid for observers", context)
+      if let security: any ConnectionSecurity = queue.options.security, !security.permits(.observer, on: context.channel) {
+        return refuse("this \(security.refusal(of: .observer))", context)
       }
       if isRefused { return refuse("\(queue.options.observersMax) observers are already connected", context) }
       queue.enqueue(self)

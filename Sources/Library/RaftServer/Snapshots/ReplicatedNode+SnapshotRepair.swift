@@ -42,6 +42,7 @@
       startJob { [snapshots, source = state.captureSnapshot()] server in
         defer { server.schedule.runningMembers = nil }
         do {
+          try await server.checkStorageLocation()
           let data: [UInt8] = try await server.snapshotWorker.run { try snapshots.save(source, at: file.index, inlineByteCountMax: 0) }
           if data == file.reference {
             server.transfers.damage = nil

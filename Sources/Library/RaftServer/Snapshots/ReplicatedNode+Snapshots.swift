@@ -57,6 +57,7 @@
       guard draft.index > node.storage.snapshot().index else { return }
       let limit: Int = min(config.snapshotThresholdBytes / 16, SnapshotStore.inlineByteCountMax)
       var snapshot: Snapshot = draft
+      try await checkStorageLocation()
       snapshot.data = try await snapshotWorker.run { [snapshots] in try snapshots.save(source, at: draft.index, inlineByteCountMax: limit) }
       // Stop trying if a newer snapshot from the leader is installed in the meantime.
       while phase != .ended && failure == nil && snapshot.index > node.storage.snapshot().index {

@@ -87,7 +87,7 @@
         // Don't download an outdated snapshot. Pass the message on to Raft, which responds without installing it.
         let known: HardState = node.basicStatus.hardState
         if (message.term > 0 && message.term < known.term) || snapshot.index <= known.commit { return false }
-        if file.index == snapshot.index { fetch(file, offeredIn: message) }
+        if file.index == snapshot.index && !stopsToKeepLog(from: message) { fetch(file, offeredIn: message) }
       }
       return true
     }
@@ -126,6 +126,7 @@
       if let directory: String = snapshots.directory, (try? await transferWorker.run { try file.verify(in: directory) }) != nil {
         return file.reference
       }
+      try await checkStorageLocation()
       var download = SnapshotDownload(byteCount: file.byteCount, retryTicks: config.raft.electionTicks)
       let writer: SnapshotFileWriter? = try await transferWorker.run { [directory = snapshots.directory] in
         try directory.map { try SnapshotFileWriter(index: file.index, directory: $0) }

@@ -1,0 +1,143 @@
+import Foundation
+import Raft
+import RaftStorage
+
+@testable import RaftServer
+
+/// The actions that could found a second cluster, or lose a write, although the operator says nothing untrue.
+extension ModelOperator {
+  /// Lets nodes run that lack a founder's answer, checks that they elect nobody, and stops them.
+  private func requireNoFounding(by founders: [ModelNode]) throws {
+    try network.settle()
+    if let leader = founders.first(where: \.isLeader) {
+      throw ModelNetwork.Violation(kind: .twoHistories, detail: "node \(leader.id) has founded a cluster without the other founders")
+    }
+    for node in founders { node.isRunning = false }
+  }
+
+  private mutating func newMembers(count: Int) -> [(id: NodeID, address: String)] {
+    (0..<count).map { _ in (NodeID(next()), newAddress()) }
+  }
+
+  /// Initializes new nodes with a list of the old members and themselves, instead of letting them join.
+  mutating func growByMembers(_ cluster: Cluster) throws {
+    let added = newMembers(count: Int.random(in: 1...cluster.all.count + 1, using: &random))
+    var members = cluster.members.mapValues(\.listening)
+    for (id, address) in added { members[id] = address }
+    try requireNoFounding(by: added.map { network.start($0.id, at: $0.address, members: members) })
+  }
+
+  /// Restores one node, and either initializes the new machines in its list or forgets one of them. Then restores properly.
+  mutating func restoreSome(of cluster: Cluster, from survivor: ModelNode) throws {
+    for node in cluster.all { node.isRunning = false }
+    let added = newMembers(count: 2)
+    var members = [survivor.id: survivor.listening]
+    for (id, address) in added { members[id] = address }
+    var founders = [network.start(survivor.id, at: survivor.listening, members: members, directory: restored(survivor, members))]
+    if Bool.random(using: &random) {
+      founders += added.map { network.start($0.id, at: $0.address, members: members) }
+    } else {
+      founders.append(network.start(added[0].id, at: added[0].address, members: members, directory: restored(survivor, members)))
+    }
+    try requireNoFounding(by: founders)
+    try restore(cluster, from: survivor)
+  }
+
+  private func restored(_ survivor: ModelNode, _ members: [NodeID: String]) -> ModelDirectory {
+    .restored(from: survivor.directory, members: members)
+  }
+
+  /// Deletes a running node's directory, or renames it and puts another in its place. A real log decides whether the node goes on.
+  mutating func displace(_ node: ModelNode, in cluster: Cluster, byRenaming: Bool) throws -> Bool {
+    guard node.isRunning else { return false }
+    if try acceptsWriteOnceDisplaced(byRenaming: byRenaming) {
+      throw ModelNetwork.Violation(kind: .lostWrite, detail: "node \(node.id) acknowledges writes that a restart would not find")
+    }
+    node.isRunning = false
+    // A renamed directory is put back, so that the node can restart.
+    if !byRenaming { cluster.members[node.id] = nil }
+    return true
+  }
+
+  private func acceptsWriteOnceDisplaced(byRenaming: Bool) throws -> Bool {
+    let files = FileManager.default
+    let folder = files.temporaryDirectory.appending(path: "displaced-\(UUID().uuidString)")
+    let directory = folder.appending(path: "data")
+    defer { try? files.removeItem(at: folder) }
+    var log = try WriteAheadLog(directory: directory.path, node: 1)
+    if byRenaming {
+      try files.moveItem(at: directory, to: folder.appending(path: "aside"))
+      try files.copyItem(at: folder.appending(path: "aside"), to: directory)
+    } else {
+      try files.removeItem(at: directory)
+    }
+    return (try? log.write(StorageWrite(entries: [Entry(term: 1, index: 1)]), mustSync: false)) != nil
+  }
+
+  /// Whether the cluster is three running voters.
+  private func isWholeTrio(_ cluster: Cluster) -> Bool {
+    let isWhole = cluster.all.count == 3 && cluster.all.allSatisfy { $0.isRunning && $0.hearsLeader }
+    let voters = cluster.leader.map { Set($0.directory.addresses.keys) }
+    return isWhole && voters == Set(cluster.members.keys) && !cluster.hasTwoProcessesWithOneID
+  }
+
+  /// Takes an image of a directory, and then commits a write that the image lacks.
+  private mutating func imageBeforeWrite(of node: ModelNode, in cluster: Cluster) throws -> ModelDirectory {
+    let image = node.directory
+    if Bool.random(using: &random) { restart(node, in: cluster) }
+    try network.settle()
+    guard let leader = cluster.leader else { throw ModelNetwork.Violation(kind: .stalled, detail: "two of three nodes have no leader") }
+    try network.commit(.write(next()), at: leader)
+    cluster.members.removeValue(forKey: node.id)?.isRunning = false
+    return image
+  }
+
+  /// Starts a node from an image while the others run. They stop it, and one of them later catches up from a snapshot.
+  mutating func rollBack(_ node: ModelNode, in cluster: Cluster) throws -> Bool {
+    guard isWholeTrio(cluster) else { return false }
+    let image = try imageBeforeWrite(of: node, in: cluster)
+    let rolledBack = network.start(node.id, at: node.listening, members: node.members, directory: image)
+    try network.settle()
+    if rolledBack.isRunning { throw ModelNetwork.Violation(kind: .lostWrite, detail: "node \(node.id) runs from an image") }
+    guard try remove(node.id, from: cluster) else { return true }
+    try add(NodeID(next()), to: cluster, byAlias: false)
+    guard let lagging = cluster.all.first else { return true }
+    lagging.isRunning = false
+    try writeBeyondTrailingEntries(in: cluster)
+    restart(lagging, in: cluster)
+    return true
+  }
+
+  private mutating func writeBeyondTrailingEntries(in cluster: Cluster) throws {
+    try network.settle()
+    guard let leader = cluster.leader else { return }
+    for _ in 0...ModelNetwork.trailingEntryCount + 1 { try network.commit(.write(next()), at: leader) }
+  }
+
+  /// One node misses a write, and another starts from an image while the third is down. That node returns with the write's last copy,
+  /// and the operator restores it. The manual says that the loss goes undetected if the image has stopped running by then.
+  mutating func rollBackUnseen(_ node: ModelNode, in cluster: Cluster) throws -> Bool {
+    guard isWholeTrio(cluster) else { return false }
+    let others = cluster.all.filter { $0 !== node }.shuffled(using: &random)
+    let absent = others[0]
+    let keeper = others[1]
+    absent.isRunning = false
+    let image = try imageBeforeWrite(of: node, in: cluster)
+    keeper.isRunning = false
+    cluster.members[node.id] = network.start(node.id, at: node.listening, members: node.members, directory: image)
+    restart(absent, in: cluster)
+    try writeBeyondTrailingEntries(in: cluster)
+
+    restart(keeper, in: cluster)
+    if Bool.random(using: &random), let returned = cluster.members[keeper.id] {
+      network.dialAll(from: returned)
+      restart(returned, in: cluster)
+    }
+    try network.settle()
+    guard let survivor = cluster.members[keeper.id], survivor.directory.log.starts(with: keeper.directory.log) else {
+      throw ModelNetwork.Violation(kind: .lostWrite, detail: "node \(keeper.id) has lost the last copy of a write")
+    }
+    try restore(cluster, from: survivor)
+    return true
+  }
+}
