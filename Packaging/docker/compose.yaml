@@ -4,7 +4,8 @@ name: fastraft
 x-node: &node
   image: fastraft-node
   pull_policy: never
-  restart: unless-stopped
+  # No restart helps after exit status 64 or 65. Docker cannot tell those from other failures, so it gets a limit.
+  restart: on-failure:10
   entrypoint:
     - fastraft-node
     - --members=1=one:7000,2=two:7000,3=three:7000

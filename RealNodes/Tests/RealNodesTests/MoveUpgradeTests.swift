@@ -8,7 +8,7 @@ import Testing
 
   @Test(
     "Colliding writes commit once through an upgrade, a downgrade and crashes of the leader, and keep moving",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of the last release"))
   func thereAndBack() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--fast", "--allow-faults"])

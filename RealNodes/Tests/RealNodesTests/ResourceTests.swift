@@ -52,7 +52,18 @@ import Testing
     }
   }
 
-  @Test("A streamed response stops when its client leaves, but not when the client only stops sending", arguments: [true, false])
+  /// Whether swift-nio reports the end of a connection's input while the handler reads nothing, as it does during a response.
+  private static var reportsEarlyEndOfInput: Bool {
+    #if canImport(Darwin)
+      false
+    #else
+      true
+    #endif
+  }
+
+  @Test(
+    "A streamed response stops when its client leaves, but not when the client only stops sending",
+    .enabled(if: reportsEarlyEndOfInput, "swift-nio reports no early end of input on Darwin"), arguments: [true, false])
   func departure(leaves: Bool) async throws {
     let started = Counter()
     let ended = Counter()

@@ -11,6 +11,18 @@ import Testing
     #expect(sections[1].contains("\nRestart=always\n"))
   }
 
+  @Test("is installed again by the steps for an upgrade") func upgrade() throws {
+    let page = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../Documentation/Operating/Upgrading.md")
+    let text = try String(contentsOf: page.standardized, encoding: .utf8)
+    #expect(text.contains("fastraft-node.service /etc/systemd/system") && text.contains("systemctl daemon-reload"))
+  }
+
+  @Test("has a counterpart for containers that does not restart for ever") func containers() throws {
+    let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../Packaging/docker/compose.yaml")
+    let policies = try String(contentsOf: file.standardized, encoding: .utf8).matches(of: #/\n +restart: (.*)/#).map(\.1)
+    #expect(!policies.isEmpty && policies.allSatisfy { $0.wholeMatch(of: #/on-failure:\d+/#) != nil })
+  }
+
   @Test("and the other examples never initialize or move a node by themselves") func noStatements() throws {
     let packaging = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../Packaging").standardized
     for name in ["examples/fastraft-node.service", "examples/node.env", "docker/compose.yaml", "docker/Dockerfile"] {

@@ -55,8 +55,8 @@ import Testing
   }
 
   @Test(
-    "Nodes go from 0.10 to this release and back, one at a time, and send each other snapshots",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
+    "Nodes go from the last release to this one and back, one at a time, and send each other snapshots",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of the last release"))
   func thereAndBack() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--log-bytes", "1024", "--fast"])
@@ -101,7 +101,7 @@ import Testing
 
   @Test(
     "Upgraded nodes commit directly beside older ones, every node reads their writes, and the recordings agree",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of the last release"))
   func directCommits() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--fast", "--allow-faults"])
@@ -131,8 +131,8 @@ import Testing
   }
 
   @Test(
-    "Nodes of 0.10 confirm a removal",
-    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of 0.10"))
+    "Nodes of the last release confirm a removal",
+    .enabled(if: previous != nil, "FASTRAFT_PREVIOUS_NODE does not name the fastraft-node of the last release"))
   func removal() async throws {
     try await ServerProcesses.with { servers in
       try await servers.start(1)
