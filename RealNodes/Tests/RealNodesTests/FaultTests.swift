@@ -51,8 +51,8 @@ import Testing
       try #require(Int(try await screen.see("term \\d+ +leader S([^\(former)]) (?!.*fast track closed).*safe")))
     }
     do {
+      try await screen.see("New cluster")
       let first = try await leader()
-      try await screen.see("new cluster")
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
       try await screen.see(#"(?s)( t\d+ +✓.*){3}"#)
       // A node proposes through the leader until it has heard the offer of moves.

@@ -32,11 +32,17 @@ import Testing
     try await servers.retryUntilOK(2, "keys/earlier", put: "value")
     if hidingCommit { try await servers.inject("latency 2>1 200", at: 2) }
     try await servers.retryUntilOK(2, "keys/key", put: "acknowledged")
-    for node in [2, 1] { await servers.kill(node) }
+    await servers.kill(2)
+    let lostTerm = try await servers.status(of: 1).term
+    await servers.kill(1)
     try putImageInPlace(servers)
     try await servers.start(2...3)
     try await servers.leader(of: 2...3)
-    try await servers.retryUntilOK(3, "leader/3", put: "")
+    // Otherwise node 1 would have the newer log, and would not vote for node 3.
+    try await eventually("a later term") {
+      for node in 2...3 { try await servers.retryUntilOK(node, "leader/\(node)", put: "") }
+      return try await servers.status(of: 3).term > lostTerm
+    }
   }
 
   private func backUp(_ node: Int, _ servers: ServerProcesses) async throws -> (advice: String, hasWrite: Bool) {

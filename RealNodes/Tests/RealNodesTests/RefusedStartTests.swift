@@ -28,7 +28,9 @@ import Testing
       await servers.use(["--log-bytes", "1024"])
       try await servers.start(1)
       try await servers.retryUntilOK(1, "keys/big", put: value)
-      try await eventually("a snapshot") { try servers.contents(of: servers.data(of: 1)).keys.contains { $0.hasSuffix(".frsnap") } }
+      try await eventually("a snapshot with that value") {
+        try servers.contents(of: servers.data(of: 1)).contains { $0.key.hasSuffix(".frsnap") && $0.value.count > value.count }
+      }
       try await servers.stop(1)
       let intact = try Data(contentsOf: log)
       try files.removeItem(at: log)

@@ -25,6 +25,7 @@ actor ServerProcesses {
   struct Status: Decodable {
     var role: String
     var leader: Int
+    var term: Int
     var voters: [Int]
     var learners: [Int]
     var appliedIndex: Int?

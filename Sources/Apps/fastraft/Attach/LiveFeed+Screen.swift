@@ -16,11 +16,15 @@ extension LiveFeed {
     var feed = self
     var model = setting.screen(for: try feed.begin(), title: title)
     try audience.apply(to: &model, setting.configuration)
-    if let hint { model.report("To write a value: \(hint)") }
+    let isNew: Bool = feed.ownCluster?.isNew ?? false
+    if let hint { model.report(isNew ? "New cluster. Try: \(hint)" : "To write a value: \(hint)") }
     try faultSender?.check()
     feed.acceptsFaults = faultSender != nil
     _ = model.follow([], feed.state)
-    if faultSender != nil { model.report("Your keys act on the real nodes. After you step back, they act on a simulation.") }
+    if faultSender != nil {
+      let opening: String = isNew ? "New cluster. " : ""
+      model.report("\(opening)Your keys act on the real nodes. After you step back, they act on a simulation.")
+    }
     var loop = try ScreenLoop(model: model, setting: setting)
     loop.feed = { model in
       do {

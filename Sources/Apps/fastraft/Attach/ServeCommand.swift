@@ -45,8 +45,7 @@ struct ServeCommand: ParsableCommand {
     defer { cluster.end() }
     var feed = try LiveFeed(addresses: cluster.addresses())
     feed.ownCluster = cluster
-    let title: String = cluster.isNew ? "new cluster" : "fastraft serve"
     try feed.show(
-      title: title, setting, PresentationOptions.parse([]), faultSender: cluster.faultSender(), hint: cluster.commandForClients)
+      title: "fastraft serve", setting, PresentationOptions.parse([]), faultSender: cluster.faultSender(), hint: cluster.commandForClients)
   }
 }
