@@ -19,7 +19,7 @@ import Testing
 
   @Test("A node accepts faults only if they are enabled and the token is right, and never kills a process", .hangLimit)
   func faultPort() async throws {
-    let servers = try ServerProcesses(.node)
+    let servers = try ServerProcesses(.node, founderCount: 2)
     do {
       try await servers.start(2)
       await servers.use(["--allow-faults"])
@@ -51,6 +51,7 @@ import Testing
       try #require(Int(try await screen.see("term \\d+ +leader S([^\(former)]) (?!.*fast track closed).*safe")))
     }
     do {
+      try await screen.see("New cluster")
       let first = try await leader()
       let (one, other) = (first % 3 + 1, (first + 1) % 3 + 1)
       try await screen.see(#"(?s)( t\d+ +✓.*){3}"#)

@@ -28,7 +28,9 @@ import Testing
       await servers.use(["--log-bytes", "1024"])
       try await servers.start(1)
       try await servers.retryUntilOK(1, "keys/big", put: value)
-      try await eventually("a snapshot") { try servers.contents(of: servers.data(of: 1)).keys.contains { $0.hasSuffix(".frsnap") } }
+      try await eventually("a snapshot with that value") {
+        try servers.contents(of: servers.data(of: 1)).contains { $0.key.hasSuffix(".frsnap") && $0.value.count > value.count }
+      }
       try await servers.stop(1)
       let intact = try Data(contentsOf: log)
       try files.removeItem(at: log)
@@ -57,7 +59,9 @@ import Testing
       let old = ["--data", servers.data(of: 1).path]
       let mistakes: [([String], String)] = [
         (own + old + ["--classic"], "was created without --classic"),
-        (["--id", "1", "--members", servers.members(1...3)] + old, "would found a second cluster"),
+        (["--id", "1", "--members", servers.members(1...3)] + old, "does not add them"),
+        (["--id", "1", "--members", servers.members(1...2)] + old, "does not add them"),
+        (["--id", "1", "--join", servers.address(of: 1)] + old, "cannot join another"),
         (["--id", "2", "--join", servers.address(of: 2)] + old, "check --id and --data"),
         (own + ["--data", servers.directory.path], "holds a cluster from --nodes"), (own + ["--data", log.path], "Not a directory"),
         (["--nodes", "1"] + old, "is the directory of a single node"), (["--nodes", "3"] + new + tls, "--certificate applies only"),
