@@ -24,6 +24,8 @@ package struct ActionRepeater: Sendable {
   private var headStart: UInt64 = 0
   /// Whether the disks have become slow. The actions then find every write complete, as they did before.
   private var completesWrites: Bool = false
+  /// Whether other settings may send other messages, so that the old numbers of events say little.
+  private var changesSettings: Bool = false
   /// The event of the action that found the opening election over. Other settings may make that take longer.
   private var firstActionEvent: Int?
 
@@ -57,6 +59,7 @@ package struct ActionRepeater: Sendable {
     start.startAfresh(with: settings)
     self.init(original.moves(after: 0), on: start, at: 0, playsOn: original.cluster.hasFinishedWork)
     completesWrites = settings.hasSlowDisks && !run.settings.hasSlowDisks
+    changesSettings = true
     if let first = original.actionsAfterOpening.first, first.followedIdle { firstActionEvent = first.event }
   }
 
@@ -82,7 +85,7 @@ package struct ActionRepeater: Sendable {
     if completesWrites, run.cursor > 0, case .persist(let node) = run.nextStepInput() { return .persist(node) }
     while position < moves.count {
       let move = moves[position]
-      if let input = restOfOpening(before: move) { return input }
+      if let input = restOfOpening(before: move) ?? strayHeartbeat(before: move) { return input }
       if let input = nextInput(of: move) {
         eventCount += 1
         return input
@@ -99,6 +102,15 @@ package struct ActionRepeater: Sendable {
     return unfinishedWork()
   }
 
+  /// Heartbeats that the action did not meet before would be counted among the events that follow it, and cut those short.
+  private mutating func strayHeartbeat(before move: RunMove) -> Input? {
+    guard changesSettings, move.action?.followedIdle == true, eventCount == 0 else { return nil }
+    return run.withCluster { cluster in
+      guard !cluster.hasMovingMessages, !cluster.isNetworkQuiet, case .deliver(let number) = cluster.nextDueInput else { return nil }
+      return .deliver(number)
+    }
+  }
+
   /// Nil once the cluster is idle, or has had its time.
   private mutating func unfinishedWork() -> Input? {
     let deadline = scheduled + LoadGenerator.patienceTimeouts * run.settings.electionTimeoutMicroseconds
@@ -110,8 +122,10 @@ package struct ActionRepeater: Sendable {
     if move.hasPause { headStart = 0 }
     let deadline = scheduled + move.microseconds - headStart
     let isShortOfEvents = eventCount < move.eventCount
+    let hasOtherTraffic = changesSettings && eventCount > move.eventCount
     return run.withCluster { cluster in
       let next = move.isPlayed ? cluster.nextDueInput : cluster.nextStepInput
+      if hasOtherTraffic { return cluster.time(after: next) <= deadline ? next : nil }
       return Self.belongs(next, before: deadline, isShortOfEvents: isShortOfEvents, in: cluster) ? next : nil
     }
   }

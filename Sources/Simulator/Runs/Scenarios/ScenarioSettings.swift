@@ -99,7 +99,10 @@ package enum ScenarioSettings {
   package static func changing(_ former: ClusterSettings, by text: String) throws(CommandSyntaxError) -> ClusterSettings {
     let words = try Token.words(of: text)
     let line = words.first?.keyword == "cluster" ? words : [Token("cluster")] + words
-    let settings = try parse(line, changing: former, requiresUnits: true)
+    var start = former
+    // As on the command line, the recommended mode has the fast track unless the same words say `classic`.
+    if words.contains(where: { $0.keyword == ClusterOption.recommended.name }) { start.fastPath = true }
+    let settings = try parse(line, changing: start, requiresUnits: true)
     if settings.isRecorded { throw CommandSyntaxError("a simulation cannot be \"recorded\"", expected: "other settings") }
     do throws(GivenState.Flaw) { try settings.given.check(in: settings) } catch {
       throw CommandSyntaxError(error.problem, expected: error.expected)
