@@ -2,6 +2,9 @@ import Raft
 
 /// What happened between two moments of a run, most important first. It depends only on those two moments, so it is never out of date.
 package struct News: Hashable, Sendable {
+  /// A headline looks back on so many of the moments before its lead, the most important ones.
+  private static let earlierMomentCountMax: Int = 2
+
   /// Never empty: a step in which nothing happened has a quiet item.
   package let items: [NewsItem]
 
@@ -24,22 +27,33 @@ package struct News: Hashable, Sendable {
     let rest = items.dropFirst().filter { $0.standing != .outdated }
     // A no-op matters only as the lead. A new election always does, or its votes would seem to belong to the last one.
     let others = rest.filter { ($0.kind.isMoment && $0.kind != .leadersCommit) || $0.kind == .campaign }
-    for (previous, item) in zip([lead] + others, others) {
-      // In the order of their ranks, an election and what surrounds it could be read backwards.
-      let followsCommit = item.kind == .election && previous.kind == .commit
-      let followsAction = item.kind == .election && [.crash, .restart, .network, .command].contains(previous.kind)
-      let followsElection = [.answer, .campaign].contains(item.kind) && previous.kind == .election
-      let followsSuccessor = item.kind == .stepDown && [.election, .read].contains(previous.kind)
-      let isReversed = (followsCommit || followsAction || followsElection || followsSuccessor) && item.event < previous.event
-      headline.moments.append(isReversed ? "Before that, " + item.sentence : item.sentence)
-    }
+    headline.moments = moments(besideLead: others)
     let hasRoomForProgress = headline.moments.isEmpty && (lead.reasons.isEmpty || !lead.kind.isMoment)
     // The board shows all other progress.
     let untold: [NewsItem.Kind] = [.remark, .ballots, .lostMessages]
     guard hasRoomForProgress, let next = rest.first(where: { untold.contains($0.kind) }) else { return headline }
     let isOfEarlierCampaign = lead.kind == .campaign && next.kind == .ballots && next.event < lead.event
-    headline.explanations.append(isOfEarlierCampaign ? "Before that, " + next.sentence : next.sentence)
+    headline.explanations.append(isOfEarlierCampaign ? Self.lookingBack(next.sentence) : next.sentence)
     return headline
+  }
+
+  /// In the order of their ranks, the moments could be read backwards.
+  private func moments(besideLead others: [NewsItem]) -> [String] {
+    let start = lead.sumsUpStep ? 0 : lead.event
+    let later = Self.inOrderOfTime(others.filter { $0.event >= start })
+    let earlier = Self.inOrderOfTime(Array(others.filter { $0.event < start }.prefix(Self.earlierMomentCountMax)))
+    guard let oldest = earlier.first else { return later }
+    let lookBack = [Self.lookingBack(oldest)] + earlier.dropFirst()
+    // What came later must not crowd out something more important.
+    return others[0].event < start ? lookBack : later + lookBack
+  }
+
+  private static func inOrderOfTime(_ items: [NewsItem]) -> [String] { items.sorted { $0.event < $1.event }.map { $0.sentence } }
+
+  /// A node's name, such as `S1`, keeps its capital.
+  private static func lookingBack(_ sentence: String) -> String {
+    let opening = sentence.prefix { $0 != " " }
+    return "Before that, " + (opening.allSatisfy { $0.isLetter } ? opening.lowercased() + sentence.dropFirst(opening.count) : sentence)
   }
 }
 
@@ -95,6 +109,8 @@ package struct NewsItem: Hashable, Sendable {
   /// The positions of the requests whose outcome it tells, as in the results.
   package var requests: [Int] = []
   package var term: Term?
+  /// Whether it covers the whole step, so that no moment comes before it.
+  package var sumsUpStep: Bool = false
 
   package init(_ kind: Kind, event: Int, _ tone: Headline.Tone, _ sentence: String) {
     self.kind = kind

@@ -20,6 +20,22 @@ package struct VoteTally: Hashable, Sendable {
     case missing
   }
 
+  /// What became of a count in a copy of the cluster that played on. The screen predicts nothing else.
+  package struct Outlook: Hashable, Sendable {
+    /// Whether the count reached its line.
+    package var isReached: Bool = false
+    /// Whether a message that is in flight now took it there.
+    package var isReachedInFlight: Bool = false
+    /// The voters whose support arrived.
+    package var supporters: [NodeID] = []
+    /// Whether the leader put a value at the index.
+    package var hasChoice: Bool = false
+    /// Whether acknowledgements committed the value instead of its votes.
+    package var fallsBack: Bool = false
+
+    package init() {}
+  }
+
   /// One value or candidate with its votes.
   package struct Option: Hashable, Sendable {
     package var label: String
@@ -35,6 +51,10 @@ package struct VoteTally: Hashable, Sendable {
     package var node: NodeID?
     /// Whether the option stands for the voters that reported no entry.
     package var isAbsence: Bool = false
+    /// The value's ID, if a leader counts fast votes for it.
+    package var content: ContentID?
+    /// Empty if no copy was played, as in a recording.
+    package var outlook = Outlook()
 
     package init(label: String, marks: [NodeID: Mark]) {
       self.label = label
@@ -124,6 +144,8 @@ package struct VoteTally: Hashable, Sendable {
   package var ackingLeader: NodeID?
   /// The number of equal reports from which a new leader must keep a value.
   package var reportQuorum: Int?
+  /// The number of the round of heartbeats that a read still waits for.
+  package var readRound: UInt64?
 
   package init(title: String, purpose: MessageView.Purpose) {
     self.title = title

@@ -47,6 +47,9 @@ struct DirectTallyBuilder {
       tally.note = Self.counter(id) + "; " + Self.note(for: obstacle)
       tally.reservations = [Self.note(for: obstacle), Self.briefNote(for: obstacle, leader: wait.proposer.leader)]
     }
+    if cluster.running(wait.proposer.leader)?.replica.holdsBack(wait.index) == true {
+      tally.reservations = ["\(nodeName(wait.proposer.leader)) is transferring the leadership", "a transfer is under way"]
+    }
     return tally
   }
 

@@ -37,7 +37,13 @@ struct FastTallyBuilder {
     let waiting: [FastTally] = announced.subtracting(counted.map { $0.index }).filter { $0 > leader.log.knownCommit }.map {
       FastTally(index: $0, voterCount: leader.tracker.config.voters.incoming.voters.count)
     }
-    records = (counted + waiting).sorted { $0.index < $1.index }
+    records = (counted + waiting).sorted { $0.index < $1.index }.map { record in
+      // A record has the quorums of the sound rules.
+      var actual = record
+      actual.classicQuorum = leader.decisionQuorum(voters: record.voterCount)
+      actual.fastQuorum = leader.fastCommitQuorum(voters: record.voterCount)
+      return actual
+    }
   }
 
   /// - Complexity: Linear in the number of votes in flight.
@@ -47,6 +53,7 @@ struct FastTallyBuilder {
     tally.classicQuorum = record.classicQuorum
     tally.counter = leader.id
     if record.index > leader.log.lastIndex + 1 { tally.reservations = Self.waiting(for: leader.log.lastIndex + 1) }
+    if leader.holdsBack(record.index) { tally.reservations = ["it is transferring the leadership", "a transfer is under way"] }
     let explainer = Explainer(cluster)
     let voters: [NodeID] = record.candidates.flatMap { $0.voters } + leader.tracker.config.voters.voters.ids
     let chosen: Entry? = leader.log.entry(at: record.index)
@@ -66,6 +73,7 @@ struct FastTallyBuilder {
       var option = VoteTally.Option(label: values.label(explainer.value(of: candidate.entry).displayText), marks: marks)
       option.colourNumber = values.colours.number(of: candidate.content)
       option.isChosen = isChosen
+      option.content = candidate.content
       return option
     }
     if candidates.isEmpty {
@@ -179,5 +187,12 @@ struct FastTallyBuilder {
     if candidate.counted.contains(voter) { return voter == leader.id ? .own : .counted }
     if cluster.isUnreachable(voter, from: leader.id) { return .unreachable }
     return candidate.inFlight.contains(voter) ? .inFlight : .missing
+  }
+}
+
+extension Replica {
+  /// Whether a transfer of the leadership keeps this leader from appending a value at an index.
+  func holdsBack(_ index: LogIndex) -> Bool {
+    role == .leader && transferee != noNode && index > log.lastIndex && !broken.contains(.decidesDuringTransfer)
   }
 }

@@ -77,7 +77,7 @@ package struct MessageHistory: Hashable, Sendable {
     for record in run.records(max(first, 1)...last) {
       var found: [Note] = record.facts.compactMap { Self.note(for: $0, of: record, in: run) }
       found += commits[record.number].map { Self.notes(for: $0, in: run.cluster) } ?? []
-      found += record.violations.prefix(1).map { Note(kind: .violation, text: "Violated: \($0.checker)") }
+      found += record.violations.prefix(1).map { Note(kind: .violation, text: "Violated: \($0.plainName)") }
       for var note in found {
         note.event = record.number
         notes.append(note)

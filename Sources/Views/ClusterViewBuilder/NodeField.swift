@@ -32,7 +32,7 @@ package enum NodeField: String, CaseIterable, Sendable {
     let isFast = cluster.settings.fastPath
     let hasApplication = node.isAlive || cluster.settings.isApplicationDurable
     switch self {
-    case .role: return node.raft.map { Self.name(of: $0.role) } ?? "crashed"
+    case .role: return node.raft.map { $0.role == .follower && $0.replica.isLearner ? "learner" : Self.name(of: $0.role) } ?? "crashed"
     case .leader: return node.raft.map { $0.replica.leader.ifAny.map(nodeName) ?? "unknown" } ?? ""
     case .commitIndex: return node.raft.map { "\($0.replica.log.committed)" } ?? ""
     case .fastCommit: return node.raft.map { Self.fastCommit(of: $0.replica, isFast: isFast) } ?? ""
@@ -71,8 +71,8 @@ package enum NodeField: String, CaseIterable, Sendable {
     let neverReturns =
       switch self {
       case .term, .vote, .commitIndex, .savedCommit, .applied, .snapshot: true
-      // A pre-candidate can become a follower again in the same term.
-      case .role: raft.role == .leader || !raft.replica.config.preVote
+      // A pre-candidate can become a follower again in the same term, and so can a learner.
+      case .role: raft.role == .leader || (!raft.replica.config.preVote && !end.hasChangedMembers(since: start))
       default: false
       }
     return neverReturns && text(at: id, in: start) == text(at: id, in: end)
@@ -126,5 +126,13 @@ package enum NodeField: String, CaseIterable, Sendable {
       previous = entry.index
     }
     return texts.isEmpty ? "none" : texts.joined(separator: ", ")
+  }
+}
+
+extension Cluster {
+  /// Also true if a change that was committed earlier may have been applied since.
+  fileprivate func hasChangedMembers(since start: Cluster) -> Bool {
+    let applied = start.nodes.map { $0.application.appliedIndex }.min() ?? 0
+    return commits.records.reversed().prefix { $0.index > applied }.contains { $0.entry.kind.isConfChange }
   }
 }

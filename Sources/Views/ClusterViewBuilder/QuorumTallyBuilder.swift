@@ -40,7 +40,10 @@ struct QuorumTallyBuilder {
         return nil
       }
       let count: QuorumCount = replica.count { $0 == replica.id || readOnly.acknowledged(by: $0) >= pending.number ? true : nil }
-      return tally(of: request, count, marks: marks(count, at: replica.id) { $0.kind == .heartbeatResponse && !$0.context.isEmpty })
+      let marks = marks(count, at: replica.id) { $0.kind == .heartbeatResponse && !$0.context.isEmpty }
+      var tally = tally(of: request, count, marks: marks)
+      tally.readRound = pending.number
+      return tally
     }
   }
 

@@ -66,7 +66,7 @@ extension Run {
     view.voters = members.voters
     view.outgoingVoters = members.votersOutgoing
     view.isRepairingLog = logs.isRepairing
-    view.violatedProperty = cluster.violations.first?.checker
+    view.violatedProperty = cluster.violations.first?.plainName
     return view
   }
 

@@ -1,6 +1,7 @@
 import ClusterView
 import Explanations
 import Raft
+import Runs
 import Simulation
 import TextFormats
 
@@ -18,6 +19,12 @@ struct TallyViewBuilder {
   private var direct: DirectTallyBuilder { DirectTallyBuilder(cluster: cluster, values: values) }
 
   var tallies: [VoteTally] {
+    var tallies = counts
+    cluster.addOutlooks(to: &tallies)
+    return tallies
+  }
+
+  private var counts: [VoteTally] {
     let builder = QuorumTallyBuilder(cluster: cluster, values: values, history: history)
     let elections: [VoteTally] = builder.elections
     let fast = cluster.leader.map(votes) ?? []
@@ -25,7 +32,7 @@ struct TallyViewBuilder {
     let room: Int = min(countMax - fast.count, Self.recentCommitCount)
     // Votes for a value that has lost its index matter less than the entry that took it.
     let atLeader: [VoteTally] = fast.filter { !$0.hasLoser } + builder.reads + acks + fast.filter { $0.hasLoser }
-    let pending = direct.open + atLeader + atStaleLeaders(builder)
+    let pending = direct.open + atLeader + atOtherLeaders(builder)
     let reports = ReportTallyBuilder(cluster: cluster, values: values)
     let recovered: (event: Int, isCommitted: Bool, tallies: [VoteTally]) = reports.decided
     // List the recovery tallies near the top until the new leader has committed the recovered values.
@@ -44,14 +51,16 @@ struct TallyViewBuilder {
     }
   }
 
-  private func atStaleLeaders(_ builder: QuorumTallyBuilder) -> [VoteTally] {
+  private func atOtherLeaders(_ builder: QuorumTallyBuilder) -> [VoteTally] {
     let latest = cluster.leader
     var tallies: [VoteTally] = []
     for node in cluster.nodes where node.id != latest && node.raft?.role == .leader {
+      // With a rule switched off, two nodes can lead the highest term.
+      let isStale = node.currentTerm < latest.flatMap(cluster.node)?.currentTerm ?? 0
       for var tally in votes(at: node.id) + builder.entries(at: node.id) {
-        tally.note = "counted by \(nodeName(node.id)), a stale leader"
+        tally.note = "counted by \(nodeName(node.id)), " + (isStale ? "a stale leader" : "a second leader of its term")
         // Voters that are out of reach explain the shortage better.
-        if !tally.has(.unreachable) { tally.reservations = ["it is a stale leader"] }
+        if isStale && !tally.has(.unreachable) { tally.reservations = ["it is a stale leader"] }
         tallies.append(tally)
       }
     }
@@ -92,7 +101,7 @@ struct TallyViewBuilder {
     let marks = builder.marks(count, committing: commit.entry, on: commit.track, at: commit.committedBy, in: commit.event)
     tally.options = [VoteTally.Option(label: values.label(commit.entry), marks: marks)]
     if isFast {
-      let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count)
+      let classic: Int = QuorumSize.classic(voters: count.incoming.voters.count, broken: cluster.settings.mutants.broken)
       if !cluster.settings.mayAppendEagerly {
         tally.thresholds = [VoteTally.Threshold(count.agreeing.count, of: classic, "vote", to: "choose a value", isReached: true)]
       }

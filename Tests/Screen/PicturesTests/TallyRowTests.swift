@@ -14,6 +14,7 @@ import Testing
     tally.options = [VoteTally.Option(label: "x", marks: [1: .own, 2: .counted, 3: .inFlight, 4: .inFlight, 5: .missing])]
     tally.fastQuorum = 4
     tally.counter = 1
+    tally.options[0].outlook.isReachedInFlight = true
     return tally
   }
 
@@ -30,11 +31,18 @@ import Testing
     #expect(lines(of: votes) == ["index 2 x S1 S2 S3▷ S4▷ ┃ S1 has enough votes in flight to commit fast"])
   }
 
+  @Test func withoutARehearsalOnlyTheCountIsGiven() {
+    var tally = votes
+    tally.options[0].outlook = VoteTally.Outlook()
+    #expect(lines(of: tally) == ["index 2 x S1 S2 S3▷ S4▷ ┃ S1 has 2 votes, needs 4 to commit fast"])
+  }
+
   @Test func aVoteThatCannotArriveHasNoPlace() {
     var tally = votes
     tally.options[0].marks.merge([4: .unreachable, 5: .unreachable]) { $1 }
     tally.obstacle = "two nodes are down"
     tally.reachableCount = 3
+    tally.options[0].outlook.fallsBack = true
     #expect(lines(of: tally) == ["index 2 x S1 S2 S3▷ · ┃ too few votes, so S1 falls back to acks"])
   }
 

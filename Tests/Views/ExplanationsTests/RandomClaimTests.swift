@@ -17,7 +17,7 @@ struct RandomRun {
   private(set) var run: Run
   private var inputs: RandomInputs
 
-  init(_ kind: Kind, seed: UInt64) {
+  init(_ kind: Kind, seed: UInt64, mutants: [Mutant] = []) {
     var settings = ClusterSettings(
       nodeCount: 3 + Int(seed % 3), seed: seed, fastPath: kind == .fast || kind == .options || kind != .classic && seed % 2 == 0)
     (settings.preVote, settings.checkQuorum) = (seed % 5 == 0, seed % 7 < 2)
@@ -56,6 +56,7 @@ struct RandomRun {
       settings.options = [.timedLeases]
     case .reads: settings.readsByLease = settings.checkQuorum
     }
+    settings.mutants = mutants
     (self.kind, run, inputs) = (kind, Run(settings: settings), RandomInputs(seed: seed))
   }
 
@@ -155,6 +156,36 @@ struct RandomRun {
     }
     // Claims are classified by kind only for seeds up to 20, so skip this check unless the seeds start at 1.
     if Seeds.range(usual: 6, sample: 1).contains(1) { #expect(kinds.keys.count { $0 != "other" } > 25, "\(kinds)") }
+  }
+
+  @Test("Every claim holds with one of the talks' rules switched off", arguments: Sample.take(2, of: Array(RuleTalk.all.indices)))
+  func withRuleOff(position: Int) throws {
+    let talk = RuleTalk.all[position]
+    var kinds: [String: Int] = [:]
+    var witness = AnswerWitness()
+    func check(_ run: Run, before: Cluster, _ place: String) {
+      for problem in EventClaimTests.falseClaims(in: run, before: before, kinds: &kinds) {
+        Issue.record("\(talk.mutant.name), \(place), event \(run.cursor): \(problem)")
+      }
+    }
+    var runner = ScenarioRunner(scenario: try talk.scenario.scenario(), file: talk.scenario.name)
+    runner.runToEnd()
+    for event in 1...runner.run.eventCount { check(runner.run.moved(to: event), before: runner.run.cluster(after: event - 1), "its talk") }
+    for seed in Seeds.range(usual: 6, sample: 1) {
+      let kind: RandomRun.Kind = talk.origin == .raft ? [.classic, .reads, .slowDisks][Int(seed % 3)] : .fast
+      var random = RandomRun(kind, seed: seed, mutants: [talk.mutant])
+      for _ in 1...120 {
+        let before = random.run.cluster
+        random.step()
+        check(random.run, before: before, "seed \(seed)")
+      }
+      for subject in random.questions {
+        let answer = random.run.whyNot(subject)
+        guard let problem = witness.objection(to: answer, in: random.run) else { continue }
+        Issue.record("\(talk.mutant.name), seed \(seed), \(subject): \(problem)\n\(answer.lines.joined(separator: "\n"))")
+      }
+    }
+    #expect(!kinds.isEmpty && witness.counts["claims", default: 0] > 0)
   }
 
   @Test(

@@ -1,3 +1,5 @@
+import ClusterView
+import ClusterViewBuilder
 import Explanations
 import Narration
 import Raft
@@ -36,6 +38,30 @@ import Testing
     #expect(again.cluster.leaderTermLast == 1)
     #expect(again.revision?.summary.contains("run ends in term 1 instead of \(run.cluster.leaderTermLast)") == true)
     #expect(try replayed(again, with: "prevote=off").cluster.leaderTermLast > 1)
+  }
+
+  @Test("A setting that only lengthens the first election does not cut a later request short") func gapsStay() throws {
+    let commands = ["campaign 1", "wait 125ms", "propose 3 x", "wait 39ms", "partition 1 2 3 | 4 5 6 7", "wait 1361ms", "heal", "settle"]
+    let run = try Run.passing((["cluster nodes=7 seed=99 classic drop-when-down"] + commands).joined(separator: "\n"))
+    let again = try replayed(run, with: "prevote")
+    #expect(again.results(0..<1).map(\.outcome) == [.classic])
+    #expect(again.revision?.summary.hasPrefix("With prevote, every request ends as before.") == true)
+  }
+
+  @Test func theRecommendedModeHasTheFastTrack() throws {
+    let run = try Run.opened(isFast: false, "propose 2 x; settle")
+    #expect(try replayed(run, with: "recommended").settings.fastPath)
+    #expect(try !replayed(run, with: "classic recommended").settings.fastPath)
+  }
+
+  @Test func aValueThatDisplacesACommittedOneIsNotLost() throws {
+    let talk = try #require(BuiltInScenario.named("break-m8b")).scenario()
+    var runner = ScenarioRunner(scenario: talk, file: "break-m8b")
+    runner.runToEnd()
+    var run = runner.run
+    for _ in 0..<60 { run.apply(run.nextStepInput()) }
+    let winner = try #require(run.results(0..<run.requestCount).first { $0.label == "y" })
+    #expect(winner.outcome == .recovered && winner.reasons.first == "it took index 2, where ‘x’ was committed")
   }
 
   @Test(arguments: ["classic", "recommended", "slow-disks", "latency=80ms", "nodes=3"])

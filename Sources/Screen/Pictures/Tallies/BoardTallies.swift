@@ -153,14 +153,16 @@ struct BoardTallies {
         return TallyRow.Support(label: name(of: cell.value, at: index, values), role: role)
       }
       if supports.isEmpty { return nil }
+      let sentences = sentences(forUncountedAt: position, held: held.map { $0.value }, in: view) { name(of: $0, at: index, values) }
       return TallyRow(
-        title: "index \(index)", supports: supports, sentences: outlook(ofUncountedAt: position, in: view), style: Style(.dim))
+        title: "index \(index)", supports: supports, sentences: sentences, style: Style(.dim))
     }
   }
 
-  private static func outlook(ofUncountedAt position: Int, in view: ClusterView) -> [String] {
-    if view.nodes.contains(where: { !$0.isRunning && $0.cells[position].state == .committed }) {
-      return ["it is committed, but no running node knows that yet", "it is committed"]
+  private static func sentences(forUncountedAt position: Int, held: [String], in view: ClusterView, name: (String) -> String) -> [String] {
+    if let committed = view.nodes.first(where: { !$0.isRunning && $0.cells[position].state == .committed })?.cells[position].value {
+      let subject = held == [committed] ? "it" : name(committed)
+      return ["\(subject) is committed, but no running node knows that yet", "\(subject) is committed"]
     }
     guard let leader = view.leader.map(view.name) else { return ["no leader is counting, so it waits for one", "no leader is counting"] }
     return ["\(leader) has nothing to count, so it cannot commit yet", "\(leader) has nothing to count"]

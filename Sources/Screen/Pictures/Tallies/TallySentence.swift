@@ -84,11 +84,13 @@ struct TallySentence {
       return openings.flatMap { opening in tally.reservations.map { "\(opening), but \($0)" } } + [last]
     }
     if option.hasLost { return ["\(counter) has another value at this index", "the index is taken"] }
-    if tally.obstacle != nil || tally.isSpent { return formsWithoutFastQuorum }
+    let outlook = option.outlook
+    if (tally.obstacle != nil || tally.isSpent) && !outlook.isReached { return formsWithoutFastQuorum }
     let possibleCount = option.marks.values.count { $0 != .unreachable && $0 != .refused } - rivalVoters.count
-    if tally.fastQuorum == nil, let needed, possibleCount < needed { return formsOfStandstill }
+    if tally.fastQuorum == nil, let needed, possibleCount < needed, !outlook.isReached { return formsOfStandstill }
     if need.isEmpty { return progress(half == nil ? "" : ", which is enough") }
-    return isEnoughInFlight ? formsOfApproach : formsOfWaiting
+    guard isEnoughInFlight else { return formsOfWaiting }
+    return outlook.isReachedInFlight ? formsOfApproach : progress(" " + goal)
   }
 
   private var isEnoughInFlight: Bool { count + voters(.inFlight).count >= needed ?? .max }
@@ -101,10 +103,10 @@ struct TallySentence {
     ]
   }
 
-  /// Beside voters that are missing for good, says which ones the count can still get.
+  /// Beside voters that are missing for good, says which ones the count will get.
   private var formsOfWaiting: [String] {
     let hasVoted = tally.options.flatMap { $0.marks }.filter { $0.value != .missing }.map { $0.key } + rivalVoters
-    let awaited = voters(.missing).filter { !hasVoted.contains($0) }
+    let awaited = voters(.missing).filter { !hasVoted.contains($0) && option.outlook.supporters.contains($0) }
     let isHindered = !(refusals + absences).isEmpty
     guard isHindered, !awaited.isEmpty else { return progress(" " + goal) }
     let wait = "waits for \(view.list(awaited))"
@@ -162,14 +164,17 @@ struct TallySentence {
 
   private var formsWithoutFastQuorum: [String] {
     let obstacle = "cannot get \(needed.map { "\($0)" } ?? "enough") votes"
-    if let reachable = tally.reachableCount, reachable < tally.classicQuorum ?? 0 {
+    if let reachable = tally.reachableCount, reachable < tally.classicQuorum ?? 0, !option.outlook.fallsBack {
       let cause = absences.isEmpty ? [] : ["\(counter) cannot commit: \(absences.joined(separator: "; "))"]
       return cause + ["\(counter) cannot commit without a majority", "\(counter) cannot commit"]
     }
     var opening = "\(counter) has \(amount), but \(obstacle)"
     if option.isChosen && tally.options.count > 1 { opening = "\(counter) chose it, but \(obstacle)" }
     let isUndecided = tally.options.count > 1 && !option.isChosen
-    if isUndecided { return ["\(opening), so it will choose a value", "votes are split: \(counter) will choose"] }
+    if isUndecided && option.outlook.hasChoice {
+      return ["\(opening), so it will choose a value", "votes are split: \(counter) will choose"]
+    }
+    guard !isUndecided, option.outlook.fallsBack else { return [opening, "\(counter) \(obstacle)"] }
     let outlook = "falls back to acks"
     return ["\(opening), so it \(outlook)", "\(counter) \(obstacle), so it \(outlook)", "too few votes, so \(counter) \(outlook)", outlook]
   }

@@ -28,7 +28,7 @@ package struct ResultBuilder {
     result.isCommittedByTimer = request.commit?.path.steps.last.map { $0.message == nil } ?? false
     result.isAnswered = request.answer != nil
     result.hasPause = pause != nil
-    let causes = reasons(for: status)
+    let causes = (pause == nil ? backOffReasons : nil) ?? reasons(for: status)
     result.reasons = withSecondCommit(pause.map { pause in causes.map { "\(pause); \($0)" } + [pause] } ?? causes)
     if result.outcome != .lost { result.timeText = durationText((request.answer?.time ?? cluster.time) - request.time) }
     let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
@@ -44,7 +44,7 @@ package struct ResultBuilder {
     return result
   }
 
-  package var outcome: RequestResult.Outcome { request.outcome(in: cluster.commits) }
+  package var outcome: RequestResult.Outcome { cluster.outcome(of: request) }
 
   /// Why a committed value did not simply take the fast track, longest first. Empty if it did, or if nothing offered it.
   package var route: [String] {
@@ -61,7 +61,9 @@ package struct ResultBuilder {
       return forwarding.wordings.map { "\($0); \(kept)" } + forwarding.wordings
     }
     if let move = request.move(in: cluster.commits) { return move.wordings }
-    let isFast = commit?.track == .fast || request.directTrack == .fast
+    // No track answers a follower's client in fewer than two delays, so nothing was missed.
+    let isQuickest = request.isFastProposal && request.directTrack != nil && request.answer?.path.plainCount ?? .max <= 2
+    let isFast = commit?.track == .fast || request.directTrack == .fast || isQuickest
     // The last cause is the one that says what became of the votes.
     return isFast ? earlierIndex : request.fallBacks.last?.wordings ?? []
   }
@@ -71,7 +73,23 @@ package struct ResultBuilder {
     return isAwaited ? ["it waited for index \(request.awaitedIndex)"] : []
   }
 
+  /// Nil unless the value was answered after losing its index, and its node paused before proposing it again.
+  private var backOffReasons: [String]? {
+    guard let steps = request.answer?.path.steps, let loss = request.lostIndex?.wordings.last, !request.hasMetElection else { return nil }
+    let retries = request.fallBacks.filter { $0.lostIndex != nil }.map { $0.event }
+    let pauses = zip(steps, steps.dropFirst()).filter { $1.message == nil && retries.contains($1.event) }
+    let microseconds = pauses.reduce(0) { $0 + $1.1.time - min($1.0.time, $1.1.time) }
+    guard microseconds > 0 else { return nil }
+    let time = durationText(microseconds)
+    let brief = "it lost index \(request.lostIndex?.lostIndex ?? 0), backed off \(time)"
+    return ["\(loss), and backed off for \(time) before it was sent again", "\(loss), and backed off for \(time)", brief, loss]
+  }
+
   private func reasons(for status: RequestStatus) -> [String] {
+    if let displaced = cluster.usurpation(by: request)?.displaced {
+      let place = "it took index \(displaced.index)"
+      return ["\(place), where \(FallBack.label(displaced.value)) was committed", place]
+    }
     switch status {
     case .answered where request.isRead:
       return [request.readValue.map { "it returned \(FallBack.label(.text($0)))" } ?? "the key has no value"]
@@ -125,6 +143,13 @@ extension DelayPath {
   package var plainCount: Int? {
     let hasElection = steps.contains { $0.message == .vote || $0.message == .voteResponse }
     return hasTimer || hasElection ? nil : count
+  }
+}
+
+extension Cluster {
+  /// Also knows of a value that has taken the index of a committed one.
+  package func outcome(of request: RequestRecord) -> RequestResult.Outcome {
+    usurpation(by: request).map { $0.isCommitted ? .recovered : .waiting } ?? request.outcome(in: commits)
   }
 }
 

@@ -94,7 +94,7 @@ extension Cluster {
       var state = ClientView.State.waiting
       if request.answer != nil {
         state = .answered
-      } else if request.commit == nil && request.loss != nil && !isStillAwaited(request) {
+      } else if isLost(request) && !isStillAwaited(request) {
         state = .lost
       }
       let endEvent = request.answer?.event ?? logs.lastRemoval(of: request.value, at: request.node) ?? request.event

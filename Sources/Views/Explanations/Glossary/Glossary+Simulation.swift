@@ -44,7 +44,7 @@ extension Glossary {
         + "give the same run.", related: ["race"]),
     Entry(
       "race",
-      "Two runs side by side with the same seed, network and proposals: one with the fast track and one without.",
+      "The same seed, network and proposals in classic Raft, under the paper's rules and with the recommended settings.",
       related: ["message delay", "fall-back"]),
     Entry(
       "invariant", aliases: ["safety property", "violation"],

@@ -40,9 +40,10 @@ package struct MembershipView: Hashable, Sendable {
     learners = state.learners
     learnersNext = state.learnersNext
     autoLeave = state.autoLeave
-    classicQuorum = QuorumSize.classic(voters: voters.count)
-    fastQuorum = QuorumSize.fast(voters: voters.count)
-    classicQuorumOutgoing = votersOutgoing.isEmpty ? 0 : QuorumSize.classic(voters: votersOutgoing.count)
+    let broken: BrokenRules = cluster.settings.mutants.broken
+    classicQuorum = QuorumSize.classic(voters: voters.count, broken: broken)
+    fastQuorum = QuorumSize.fast(voters: voters.count, broken: broken)
+    classicQuorumOutgoing = votersOutgoing.isEmpty ? 0 : QuorumSize.classic(voters: votersOutgoing.count, broken: broken)
     guard let raft = leader?.raft else { return }
     let log = raft.replica.log
     if log.applied < log.lastIndex {

@@ -8,7 +8,7 @@ import TextFormats
 
 extension RunDifference.Ending {
   /// Times and indexes differ by chance, so they do not count.
-  fileprivate func outcome(of key: RunDifference.RequestKey) -> RequestResult.Outcome? { request(key)?.outcome(in: cluster.commits) }
+  fileprivate func outcome(of key: RunDifference.RequestKey) -> RequestResult.Outcome? { request(key).map(cluster.outcome) }
 
   /// The highest term of any node.
   fileprivate var term: Term { cluster.nodes.reduce(0) { max($0, $1.disk.hardState.term) } }
@@ -54,9 +54,9 @@ extension RunDifference {
   }
 
   private var safety: [String] {
-    let before = old.cluster.violations.first?.checker
-    guard let after = new.cluster.violations.first?.checker else { return before.map { ["\($0) is no longer violated"] } ?? [] }
-    return [before == after ? "\(after) is still violated" : "\(after) is violated"]
+    let before = old.cluster.violations.first?.plainName
+    guard let after = new.cluster.violations.first?.plainName else { return before == nil ? [] : ["safety is no longer violated"] }
+    return ["safety is \(before == after ? "still " : "")violated: \(after)"]
   }
 
   /// Names the largest group, and the largest that succeeds in only one of the runs.

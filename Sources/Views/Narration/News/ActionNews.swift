@@ -16,7 +16,7 @@ struct ActionNews {
 
   private var violations: [NewsItem] {
     step.milestones { if case .violation(let violation) = $0 { violation } else { nil } }.prefix(1).map { found in
-      var item = NewsItem(.violation, event: found.event, .violation, "Safety violation", cause: "\(found.value.checker)")
+      var item = NewsItem(.violation, event: found.event, .violation, "Safety violation", cause: found.value.plainName)
       item.reasons = [found.value.explanation + "."]
       if let fault = found.value.diskFault { item.reasons.append("The cause is that \(fault).") }
       return item

@@ -44,9 +44,11 @@ struct FailoverNews {
 
   private var summary: NewsItem {
     let requests = openRequests
-    let committed = requests.filter { $0.commit != nil }
-    let lost = requests.filter { $0.commit == nil && $0.loss != nil }
-    let waiting = requests.filter { $0.commit == nil && $0.loss == nil }
+    let cluster = step.cluster
+    func isCommitted(_ request: RequestRecord) -> Bool { request.commit != nil || cluster.usurpation(by: request)?.isCommitted == true }
+    let committed = requests.filter(isCommitted)
+    let lost = requests.filter(cluster.isLost)
+    let waiting = requests.filter { !isCommitted($0) && !cluster.isLost($0) }
     let fates = [fate("committed", of: committed), fate("lost", of: lost), fate("still open", of: waiting)].compactMap { $0 }
     let commit = latestCommit
     guard !fates.isEmpty || commit != nil else { return election }

@@ -21,6 +21,7 @@ extension Run {
     let lastRequest = cluster.requestHistory.records.last?.event ?? cursor
     var item = NewsItem(
       .request, event: lastRequest, .neutral, "\(subject) requests \(answeredCount == 1 ? "is" : "are") answered, \(waits).")
+    item.sumsUpStep = true
     item.requests = Array(requestCount - total..<requestCount)
     let step = StepFacts(self, since: start)
     let crashCount = step.milestones.count { if case .crashed = $0.development { true } else { false } }

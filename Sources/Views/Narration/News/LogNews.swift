@@ -107,7 +107,8 @@ struct LogNews {
       if !removed.nodes.isEmpty { parts.append(removed.says("are no longer members", one: "is no longer a member")) }
       var statement = parts.isEmpty ? "The voters are now \(nodeNames(new.voters))" : list(parts)
       var cause: String?
-      let fastQuorum = step.cluster.settings.fastPath ? ", and a fast quorum \(QuorumSize.fast(voters: new.voters.count))" : ""
+      let fastCount = QuorumSize.fast(voters: new.voters.count, broken: step.cluster.settings.mutants.broken)
+      let fastQuorum = step.cluster.settings.fastPath ? ", and a fast quorum \(fastCount)" : ""
       var reason =
         "A majority is now \(QuorumSize.classic(voters: new.voters.count)) of \(counted(new.voters.count, "voter"))\(fastQuorum)."
       if !new.votersOutgoing.isEmpty {

@@ -21,7 +21,8 @@ struct ValueNews {
 
   private var losses: [NewsItem] {
     let found = step.milestones { development -> (position: Int, isRead: Bool, reason: String)? in
-      guard case .lost(let position, _) = development, let loss = request(position).loss else { return nil }
+      guard case .lost(let position, _) = development, let loss = request(position).loss, cluster.usurpation(by: request(position)) == nil
+      else { return nil }
       return (position, request(position).isRead, cluster.words(for: loss, of: request(position)))
     }
     return Group.groups(of: found) { $0.isRead == $1.isRead }.map { group in

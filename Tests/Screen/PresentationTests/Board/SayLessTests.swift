@@ -19,7 +19,7 @@ import Testing
     ("classic", "partition 1 2 | 3 4 5; propose 1 x", "and cannot commit: S3,S4,S5 are cut off"),
     ("fast", "crash 3 4 5; propose 2 x; deliver all MsgFastProp", "S1 cannot commit: S3,S4,S5 are down"),
     ("fast", "propose 2 x; play until committed any x; crash 1", "it is committed, but no running node knows that yet"),
-    ("classic", "crash 1; campaign 2; campaign 3", "S2 has 1 vote, needs 3 to win, and waits for S4,S5"),
+    ("classic", "crash 1; campaign 2; campaign 3", "S3 has 1 vote, needs 3 to win, and waits for S4,S5"),
     ("classic", "crash 1; campaign 2; campaign 3; campaign 4; campaign 5", "and cannot win: S3,S4,S5 voted for others"),
   ])
   func aTallySaysWhatHappensNext(cluster: String, commands: String, sentence: String) throws {

@@ -16,18 +16,18 @@ extension Transition {
       return !was(id) { $0.term > term } && (!isLast || now(id) { $0.role == role && $0.term == term && $0.leader == leader ?? $0.leader })
         && (role != .leader || ever(id) { replica in replica.count { mayHaveVoted($0, for: id, in: term) }.isReached })
     case .campaignStarted(let term, let preVote, let last):
-      return was(id) { $0.log.lastPosition == last && $0.term < term } && (preVote || now(id) { $0.term >= term && $0.vote == id })
+      return was(id) { comparedPosition(of: $0) == last && $0.term < term } && (preVote || now(id) { $0.term >= term && $0.vote == id })
     case .voteGranted(let candidate, let term, let preVote, let candidateLast, let ownLast, let hints):
+      let logEnd: LogIndex = candidateLast.index - (isBroken(.slotsCountAsLog) ? message?.rejectHint ?? 0 : 0)
       let reported: Int? = before.node(id).map { node in
-        (node.logEntries(from: candidateLast.index + 1) + node.slotEntries).count {
-          $0.index > candidateLast.index && !$0.kind.isConfChange
-        }
+        let entries = isBroken(.nothingReported) ? [] : node.logEntries(from: logEnd + 1) + node.slotEntries
+        return entries.count { $0.index > logEnd && !$0.kind.isConfChange }
       }
-      return isRequest(candidate, term, candidateLast) && was(id) { $0.log.lastPosition == ownLast }
+      return isRequest(candidate, term, candidateLast) && was(id) { comparedPosition(of: $0) == ownLast }
         && (preVote || now(id) { $0.term == term && $0.vote == candidate } && (!after.settings.fastPath || hints == reported))
     case .voteRefused(let candidate, let term, _, let reason, let candidateLast, let ownLast):
       return isRequest(candidate, term, candidateLast)
-        && was(id) { $0.log.lastPosition == ownLast && refuses($0, reason, term, candidateLast) }
+        && was(id) { comparedPosition(of: $0) == ownLast && refuses($0, reason, term, candidateLast) }
     case .pollCounted(let voter, let granted, let preVote, let count):
       let term: Term = max(before.running(id)?.term ?? 0, message?.term ?? 0)
       return (voter == id || message?.from == voter && message?.reject == !granted) && isTally(count, at: id)
@@ -53,7 +53,7 @@ extension Transition {
     case .demoted(let index, let content, let term):
       return was(id) { $0.log.entry(at: index)?.term == term } && now(id) { $0.slots.entry(at: index)?.content == content }
     case .committedClassic(let from, let to, let count):
-      let isOwnTerm: Bool = now(id) { $0.log.termOrZero(at: to) == $0.term }
+      let isOwnTerm: Bool = isBroken(.olderTermsCommittedByCount) || now(id) { $0.log.termOrZero(at: to) == $0.term }
       return from < to && isOwnTerm && isTally(count, at: id) && now(id) { $0.log.committed >= to }
         && count.agreeing.allSatisfy { voter in
           voter == id || ever(id) { $0.tracker.progress.hasMatched(to, voter) } || message?.from == voter && message?.index ?? 0 >= to
@@ -70,7 +70,8 @@ extension Transition {
         || was(id) { $0.tracker.progress.ids.allSatisfy { $0 == id } }
     case .classicProposed(let leader, let reason): return was(id) { $0.leader == leader ?? noNode && takesClassicTrack($0, reason) }
     case .slotFilled(let index, let content, _, let lastTerm, let term):
-      return ever(id) { $0.log.lastPosition.term == lastTerm && $0.term == term } && before.node(id)?.entry(at: index) == nil
+      return ever(id) { $0.log.lastPosition.term == lastTerm && $0.term == term }
+        && (before.node(id)?.entry(at: index) == nil || isBroken(.slotOverwritten))
         && now(id) { $0.slots.entry(at: index)?.content == content || $0.role == .leader && $0.log.lastIndex >= index }
     case .slotTaken(let index, let held, _): return has(id, index, held)
     case .slotReplaced(let index, let content, _):
@@ -188,6 +189,15 @@ extension Transition {
     }
   }
 
+  private func isBroken(_ rule: BrokenRule) -> Bool { after.settings.mutants.broken.contains(rule) }
+
+  /// The end of the log that elections compare.
+  private func comparedPosition(of node: Replica) -> EntryPosition {
+    let last: EntryPosition = node.log.lastPosition
+    guard isBroken(.slotsCountAsLog), let slot = node.slots.entries.last else { return last }
+    return EntryPosition(term: max(slot.term, last.term), index: max(slot.index, last.index))
+  }
+
   private func isRequest(_ candidate: NodeID, _ term: Term, _ last: EntryPosition) -> Bool {
     message.map { $0.kind.asksForVote && ($0.from, $0.term, $0.logTerm, $0.index) == (candidate, term, last.term, last.index) } == true
   }
@@ -231,7 +241,7 @@ extension Transition {
     switch reason {
     case .votedFor(let other): voter.term == term && voter.vote == other
     case .leaderKnown(let leader): voter.term == term && voter.leader == leader
-    case .logNotUpToDate: !last.isUpToDate(with: voter.log.lastPosition)
+    case .logNotUpToDate: !last.isUpToDate(with: comparedPosition(of: voter))
     case .belowCompacted(let index): last.index < index && voter.log.firstIndex == index + 1
     case .leaseNotExpired(let ticks): NodeStateSummary(voter).leaseTicks == ticks && sent.isEmpty
     case .staleTerm: voter.term > term

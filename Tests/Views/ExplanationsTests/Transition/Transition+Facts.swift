@@ -68,7 +68,9 @@ extension Transition {
     case .applicationRestored(let node, let index):
       return state(node) { $0.application.appliedIndex < index && $1.disk.snapshot().index >= index }
     case .applied(let node, let index, let effect):
-      guard let value = after.commits[index]?.value, after.node(node)?.application.appliedIndex ?? 0 >= index else { return false }
+      // After a violation, nodes can have committed different values.
+      let own: EntryValue? = after.violations.isEmpty ? nil : after.node(node)?.logEntry(at: index).map { EntryValue($0) }
+      guard let value = own ?? after.commits[index]?.value, after.node(node)?.application.appliedIndex ?? 0 >= index else { return false }
       if case .recorded(let text) = effect { return value == .text(text) }
       if case .stored(let pair) = effect { return value == .put(pair) }
       return true

@@ -158,7 +158,7 @@ indirect enum ScreenAction: Sendable {
 
   /// Stops playback at a safety violation, if there is one, so that it doesn't scroll out of view.
   static func stopping(at violation: Violation?) -> [ScreenAction] {
-    violation.map { [.pause, .problem("Violated: \($0.checker): \($0.explanation)")] } ?? []
+    violation.map { [.pause, .problem("Safety violation: \($0.plainName). \($0.explanation)")] } ?? []
   }
 }
 

@@ -41,6 +41,13 @@ struct EventAnalysis {
     return lines + record.violations.map { LineClaims(subject: .violation($0)) }
   }
 
+  /// With rule R7 switched off, a node replaces an entry without recording that.
+  private func rewritesUnreported(_ index: LogIndex, at node: NodeID) -> Bool {
+    guard run.settings.mutants.broken.contains(.cutEntriesDropped) else { return false }
+    let terms = [record.number - 1, record.number].map { run.cluster(after: $0).node(node)?.logEntry(at: index)?.term }
+    return terms[0] != terms[1]
+  }
+
   /// Whether the fact is a leader's decision for an index at which it has no value to choose from.
   private static func fillsGap(_ fact: Fact) -> Bool {
     if case .decision(_, .decided(_, _, _, 0, let ownSlot, _, _)) = fact { ownSlot.isNone } else { false }
@@ -111,7 +118,8 @@ struct EventAnalysis {
     case .decision(let node, .confChangeApplied): return [.configured(node: node, source: source(at: position, of: node))]
     case .decision(let node, .appendAccepted(_, _, let last, 1...)):
       let isChanged: Bool = record.facts.contains { if case .decision(node, .entriesCut) = $0 { true } else { false } }
-      return !isChanged && context.summary(of: node)?.last ?? 0 >= last ? [.alreadyHad(node: node, last: last)] : []
+      return !isChanged && !rewritesUnreported(last, at: node) && context.summary(of: node)?.last ?? 0 >= last
+        ? [.alreadyHad(node: node, last: last)] : []
     case .decision(let node, .committedClassic(let from, let to, _)):
       for case .committedConflictingValue(node, _, _) in record.facts { return [] }
       let isFast: Bool = from < to && (from + 1...to).allSatisfy { run.cluster.commits[$0]?.track == .fast }

@@ -71,7 +71,8 @@ extension EventWording {
     let who: String = nodeName(candidate)
     let rest: String =
       hints > 0
-      ? " and reports \(counted(hints, "entry", "entries")) after index \(last.index)"
+      ? " and reports \(counted(hints, "entry", "entries"))"
+        + (settings.mutants.broken.contains(.slotsCountAsLog) ? "" : " after index \(last.index)")
       : ": \(who)'s \(explainer.log) \(last == own ? "is as up to date as \(name)'s" : "\(logEnd(last)), and \(name)'s \(logEnd(own))")"
     let report: String = hints > 0 ? " The reports let a new leader recover values that were committed on the fast track." : ""
     let verdict: String = last.isUpToDate(with: own) ? "is at least as up to date" : "is less up to date and may lack committed entries"

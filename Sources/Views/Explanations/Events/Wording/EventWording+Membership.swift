@@ -21,7 +21,7 @@ extension EventWording {
 
   func configured(_ node: NodeID, _ state: ConfState) -> Line {
     func share(_ voters: [NodeID], _ noun: String) -> String {
-      "\(QuorumSize.classic(voters: voters.count)) of \(counted(voters.count, noun))"
+      "\(QuorumSize.classic(voters: voters.count, broken: settings.mutants.broken)) of \(counted(voters.count, noun))"
     }
     let isJoint: Bool = !state.votersOutgoing.isEmpty
     let text: String = "now uses \(isJoint ? "" : "a configuration with ")\(Explainer.words(for: state))"

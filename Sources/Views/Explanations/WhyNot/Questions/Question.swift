@@ -202,7 +202,8 @@ extension Run {
   /// Returns the "why not" questions that apply at the cursor, most relevant first. Questions about elections, lag and reads are asked
   /// about `node` where possible.
   package func openQuestions(about node: NodeID) -> [GoalSubject] {
-    let next: LogIndex = (cluster.leader.flatMap(cluster.node)?.knownCommit ?? cluster.commits.lastIndex) + 1
+    // A new leader may not know of the last commits, but they have happened.
+    let next: LogIndex = cluster.commits.lastIndex + 1
     let isProposed: Bool =
       cluster.nodes.contains { $0.lastLogIndex >= next || $0.slotEntries.contains { $0.index >= next } }
       || cluster.pendingProposals.contains { $0.entry.index >= next || $0.entry.index == 0 }
