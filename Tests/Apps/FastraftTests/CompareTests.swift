@@ -23,18 +23,21 @@ import Testing
     #expect(rows.compactMap { $0["proposers"] as? String } == ["follower", "leader", "contended", "S2", "S3", "S4", "S5", "busy"])
     let worst = try #require((rows.last?["tuned"] as? [String: Any])?["worstProposer"] as? [String: Any])
     #expect((1.2...2.5).contains(worst["ratio"] as? Double ?? 0))
-    for mode in ["classic", "fast", "eager", "tuned"] {
+    for mode in ["classic", "fast", "eager", "tuned", "suspended", "recommended"] {
       #expect(rows.allSatisfy { ($0[mode] as? [String: Any])?["committedCount"] as? Int ?? 0 > 0 })
     }
   }
 
   @Test("--direct adds two modes") func direct() throws {
     let output = try Fastraft.run(small + ["--direct"]).output
-    #expect(output.contains(/classic +fast +eager +tuned +acks +direct\n/))
+    #expect(output.contains(/classic +paper's rules +direct only +recommended +acks +direct\n/))
   }
 
-  @Test("--recommended shows the three modes") func recommended() throws {
-    #expect(try Fastraft.run(small + ["--recommended"]).output.contains(/classic +fast +recommended\n/))
+  @Test("Four modes are shown, and the gain is divided between the mechanisms", arguments: [[], ["--recommended"]])
+  func credit(options: [String]) throws {
+    let output = try Fastraft.run(small + options).output
+    #expect(output.contains(/classic +paper's rules +direct only +recommended\n/))
+    #expect(output.contains(/One follower at a time.* Direct commits save 2\d%, and the fast track \d\d% more/))
   }
 
   @Test("A table of round trips gives the best leader and each site's wait") func sites() throws {
@@ -44,6 +47,7 @@ import Testing
     let arguments = ["--network", "rtt.txt", "--sites", "oslo,new york,lima"]
     let text = try Fastraft.run(["compare"] + arguments, in: files.directory).output
     #expect(text.hasPrefix("The best leader is New York.") && text.contains("save 47% on average: 100 ms instead of 190 ms"))
+    #expect(text.contains("\nDirect commits save 47%, and the fast track adds nothing.\n"))
     #expect(text.contains("\nRead the table at line 1, as round trips in milliseconds (it names no unit).\n"))
     #expect(text.contains(/Lima +classic +={20,} +200 ms/))
 

@@ -60,7 +60,7 @@ import Testing
     let row = try #require(script.race.rows.first)
     #expect(row.fastProgress.answeredAfter == 2 && row.fastProgress.committedAfter == 2 && row.classicProgress.answeredAfter == 4)
     #expect(row.fastProgress.microseconds == 20_000 && row.fastProgress.microsecondsAtLeader == 30_000)
-    #expect(row.verdict == "The fast lane wins by 20 ms.")
+    #expect(row.verdict == "Your settings win by 20 ms.")
   }
 
   @Test("An answer by votes is no fallback, even if the leader committed on acknowledgements") func answeredByVotes() throws {
@@ -226,7 +226,7 @@ import Testing
     row.classic.microsecondsAtProposer = 30_000
     #expect(row.verdict == "It is a tie.")
     row.classic.microsecondsAtProposer = 33_000
-    #expect(row.verdict == "The fast track wins by 7 ms.")
+    #expect(row.verdict == "The paper's rules win by 7 ms.")
     // If both tracks take three message delays, each of the three messages can add jitter.
     // A difference of up to three times the jitter is then a tie.
     row.classicProgress.answeredAfter = 3

@@ -14,8 +14,8 @@ import Testing
     return run
   }
 
-  private func finishedRace(of run: Run) -> RepeatableRace {
-    var script = RepeatableRace(replaying: run)
+  private func finishedRace(of run: Run, comparesAllModes: Bool = true) -> RepeatableRace {
+    var script = RepeatableRace(replaying: run, comparesAllModes: comparesAllModes)
     script.jumpToEnd()
     while script.backlog > 0 { script.work() }
     return script
@@ -80,9 +80,12 @@ import Testing
     }
     if judged.isEmpty { return ("Over \(values.count) requests, there is no winner", table) }
     let means = waits(judged).map(mean)
-    var verdict = "the means tie: fast \(means[0] / 1000) ms, classic \(means[1] / 1000) ms"
-    if means[0] + 4000 < means[1] { verdict = "the fast track wins: mean \(means[0] / 1000) ms against \(means[1] / 1000) ms" }
-    if means[1] + 4000 < means[0] { verdict = "classic Raft wins: mean \(means[1] / 1000) ms against \(means[0] / 1000) ms" }
+    let figures = means.map { "\($0 / 1000) ms" }
+    let range = figures[0] == figures[1] ? figures[0] : means.sorted().map { "\($0 / 1000) ms" }.joined(separator: " to ")
+    let names = means[0] < means[1] ? "the paper's rules and classic Raft" : "classic Raft and the paper's rules"
+    var verdict = "\(names) tie: mean \(range)"
+    if means[0] + 4000 < means[1] { verdict = "the paper's rules win: mean \(figures[0]) against \(figures[1]) in classic Raft" }
+    if means[1] + 4000 < means[0] { verdict = "classic Raft wins: mean \(figures[1]) against \(figures[0]) with the paper's rules" }
     let omitted = troubles.map { $0 + "s" }
     let scope = omitted.isEmpty ? "Over \(values.count) requests" : "Without " + omitted.joined(separator: " and ")
     return ("\(scope), \(verdict)", table)
@@ -98,33 +101,35 @@ import Testing
       background.finish(run)
       try run.perform(line: "load 1")
       background.finish(run)
-      let script = finishedRace(of: run)
+      let script = finishedRace(of: run, comparesAllModes: false)
       let report = RaceReport(script)
       let expected = expectedComparison(of: script.race)
       #expect(report.headline == expected.verdict, "seed \(seed)")
       #expect(report.comparison.map { Array($0.table.dropFirst()) } == expected.table, "seed \(seed)")
       tones.insert(report.tone)
       guard run.hasManyRequests() else { continue }
-      #expect(background.comparison(for: run)?.sentence == expected.verdict + ".", "seed \(seed)")
-      #expect(background.comparison(for: run)?.table == report.comparison?.table, "seed \(seed)")
+      let whole = RaceReport(finishedRace(of: run))
+      #expect(whole.rows.map(\.fastProgress) == report.rows.map(\.fastProgress), "seed \(seed)")
+      #expect(background.comparison(for: run)?.sentence == whole.comparison?.summary, "seed \(seed)")
+      #expect(background.comparison(for: run)?.table == whole.comparison?.table, "seed \(seed)")
       let ownWaits = run.cluster.requestHistory.records.map { request in request.answer.map { $0.time - request.time } }
       let repeatsTheRun = report.rows.map(\.fast.microsecondsAtProposer) == ownWaits
       #expect(repeatsTheRun, "seed \(seed)")
     }
-    #expect(tones == [.won(.fast), .won(.classic), .neutral])
+    #expect(tones == [.won(.paper), .won(.classic), .neutral])
   }
 
   @Test func unansweredRequestsAreNotHidden() throws {
     let report = RaceReport(finishedRace(of: try run(seed: 1, "load 10", "propose 3 x", "crash 3", "settle")))
     #expect(report.headline.hasPrefix("Without outages, "))
-    #expect(report.detail.contains("1 met an outage. Unanswered: fast 1, classic 1."))
+    #expect(report.detail.contains("1 met an outage. Unanswered: classic Raft 1, paper's rules 1,"))
   }
 
   @Test func aLaterElectionDoesNotChangeTheVerdict() throws {
     let one = try run(seed: 1, "propose 2 x", "play until committed 2 x at 2", "crash 1", "settle")
-    #expect(finishedRace(of: one).race.rows[0].verdict?.hasPrefix("The fast track wins") == true)
+    #expect(finishedRace(of: one).race.rows[0].verdict?.hasPrefix("The paper's rules win") == true)
     let two = try run(seed: 1, "propose 2 x", "settle", "propose 3 y", "settle", "crash 1", "settle")
-    #expect(RaceReport(finishedRace(of: two)).headline.hasPrefix("Over 2 requests, the fast track wins"))
+    #expect(RaceReport(finishedRace(of: two)).headline.hasPrefix("Over 2 requests, the recommended settings win"))
   }
 
   @Test func theOpeningElectionsMessagesAreNotCounted() throws {

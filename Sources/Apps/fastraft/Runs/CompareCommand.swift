@@ -7,7 +7,7 @@ import Tables
 import TextFormats
 import Trials
 
-/// `fastraft compare`: measures classic Raft, Fast Raft, and Fast Raft with its optional settings.
+/// `fastraft compare`: measures classic Raft, the paper's rules, direct commits alone and the recommended settings.
 struct Compare: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "compare",
@@ -22,14 +22,19 @@ struct Compare: ParsableCommand {
       propose at once. The row "follower" pools the results of the four followers. In the row "busy", one client writes back to back at \
       the leader, and each follower makes one proposal per seed that collides with those writes.
 
-      The rows "classic" and "fast" are classic Raft and Fast Raft. In the variant "eager", the leader appends a proposal without waiting \
-      for votes, unlike in the published protocol. The variant "tuned" also adds stall avoidance, votes by content ID, merged messages \
-      and bounded proposals. The last two columns name the proposer that fares worst, and give its mean wait relative to classic Raft.
+      The modes are classic Raft, Fast Raft under the paper's rules, direct commits alone and the recommended settings. The row \
+      "direct only" is the recommended settings with fast proposals suspended, so only what "recommended" gains on it is due to the fast \
+      track. In every mode, proposers that keep colliding go through the leader. \
+      The last two columns name the proposer that fares worst, and give its mean wait relative to classic Raft.
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
       reported in simulated milliseconds. The message delays until the commit and until the answer are counted as in the Results pane. \
       Clients retry after an election timeout. Messages and bytes are per \
       proposal and exclude heartbeats. Bytes are those of the encoded messages, without the transport's framing.
+
+      In JSON, the four modes are "classic", "fast", "suspended" and "recommended". It also has two variants of the paper's rules. In \
+      "eager", the leader appends a proposal without waiting for votes. "tuned" also adds stall avoidance, votes by content ID, merged \
+      messages and bounded proposals.
 
       With --sync, each disk takes that long to sync, and writes are asynchronous. The report then compares each write's wait until it is \
       applied with the same write's in classic Raft, without jitter or loss, and also after the leader's crash. With a file, the first \
@@ -74,7 +79,7 @@ struct Compare: ParsableCommand {
     name: .long, help: "Add direct commits: by acknowledgements only (\"acks\"), and by votes too (\"direct\").")
   var direct: Bool = false
 
-  @Flag(name: .long, help: "Compare classic Raft, the paper's rules and the recommended settings. A file always does.")
+  @Flag(name: .long, help: "Leave the variants \"eager\" and \"tuned\" out of the JSON, which is quicker.")
   var recommended: Bool = false
 
   @Flag(name: .long, help: "Measure clusters in which only a bare majority of the nodes is up.")
@@ -123,7 +128,8 @@ struct Compare: ParsableCommand {
   func run() throws {
     if let sync { return try compareWaits(syncMicroseconds: UInt64((sync * 1000).rounded())) }
     if let networkFile { return try compareSites(SiteNetwork.load(networkFile, sites: sites)) }
-    let modes: [TrackMode] = (recommended ? TrackMode.main : TrackMode.indirect) + (direct ? [.acks, .direct] : [])
+    let variants: [TrackMode] = json && !recommended ? [.eager, .tuned] : []
+    let modes: [TrackMode] = TrackMode.main + variants + (direct ? [.acks, .direct] : [])
     let range = 1...UInt64(seeds)
     let figures: [TrackFigures]
     if degraded {

@@ -18,6 +18,7 @@ struct CompareReport {
     var tuned: TrackFigures?
     var acks: TrackFigures?
     var direct: TrackFigures?
+    var suspended: TrackFigures?
     var recommended: TrackFigures?
   }
 
@@ -31,7 +32,7 @@ struct CompareReport {
           Row(
             network: $0.plan.name, proposers: $0.workload.name, lossPercent: Double($0.lossPermille) / 10, fast: $0[.fast],
             classic: $0[.classic], eager: $0.figures[.eager], tuned: $0.figures[.tuned], acks: $0.figures[.acks],
-            direct: $0.figures[.direct], recommended: $0.figures[.recommended])
+            direct: $0.figures[.direct], suspended: $0.figures[.suspended], recommended: $0.figures[.recommended])
         })
     }
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
@@ -39,17 +40,31 @@ struct CompareReport {
       let single: [TrackComparison] = own.filter(isOneNode)
       let summary: [TrackComparison] = own.filter { !isOneNode($0) }
       try Output.line("\(plan.title): milliseconds, median/99th percentile; median delays to the commit and the answer")
-      var table = [["proposer", "loss", "track", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes", "worst", "ratio"]]
+      var table = [["proposer", "loss", "mode", "leader", "proposer", "everywhere", "delays", "fast", "msgs", "bytes", "worst", "ratio"]]
       for row in summary {
         for mode in modes {
           let condition: [String] = mode == .classic ? [row.workload.name, loss(row)] : ["", ""]
-          table.append(condition + [mode.rawValue] + cells(row[mode], row.delays[mode]))
+          table.append(condition + [mode.name] + cells(row[mode], row.delays[mode]))
         }
       }
       try ReportFormat.writeTable(table)
       try writeFollowers(single, pooled: summary.filter { $0.workload == .follower })
       try writeChart(summary)
+      try writeCredit(summary)
     }
+  }
+
+  /// Says how much of classic Raft's mean wait each mechanism saves, at the lowest loss that was measured.
+  private func writeCredit(_ rows: [TrackComparison]) throws {
+    for (workload, subject) in [(TrackWorkload.follower, "One follower at a time"), (.contended, "All followers at once")] {
+      guard let row = rows.filter({ $0.workload == workload }).min(by: { $0.lossPermille < $1.lossPermille }),
+        let classic = row[.classic].millisecondsAtProposer?.mean, let directOnly = row[.suspended].millisecondsAtProposer?.mean,
+        let recommended = row[.recommended].millisecondsAtProposer?.mean
+      else { continue }
+      let credit = Credit(percentOf: classic, directOnly: directOnly, recommended: recommended)
+      try Output.line("\(subject), \(loss(row)) loss, mean wait. \(credit.sentence)")
+    }
+    try Output.line("")
   }
 
   private func isOneNode(_ row: TrackComparison) -> Bool {
@@ -61,7 +76,7 @@ struct CompareReport {
   /// Prints the mean latency of each follower and of all of them together.
   private func writeFollowers(_ single: [TrackComparison], pooled: [TrackComparison]) throws {
     try Output.line("one follower proposing at a time: mean milliseconds until it learns of the commit")
-    var table: [[String]] = [["loss", "proposer"] + modes.map(\.rawValue)]
+    var table: [[String]] = [["loss", "proposer"] + modes.map(\.name)]
     for all in pooled {
       for row in single.filter({ $0.lossPermille == all.lossPermille }) + [all] {
         let means: [String] = modes.map { mode in row[mode].millisecondsAtProposer.map { ReportFormat.number($0.mean) } ?? "-" }
@@ -78,14 +93,15 @@ struct CompareReport {
         json: rows.map {
           Row(
             nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0.figures[.eager],
-            tuned: $0.figures[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct], recommended: $0.figures[.recommended])
+            tuned: $0.figures[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct], suspended: $0.figures[.suspended],
+            recommended: $0.figures[.recommended])
         })
     }
     try Output.line(
       "only a bare majority up, 10 ms between nodes: milliseconds until a follower learns of its commit, median/99th percentile")
-    let compared = modes.filter { [.fast, .eager, .recommended].contains($0) }
+    let compared = modes.filter { [.fast, .suspended, .recommended].contains($0) }
     var table: [[String]] = [
-      ["nodes", "down", "window", "committed"] + modes.map(\.rawValue) + compared.map { "\($0.rawValue) extra" }
+      ["nodes", "down", "window", "committed"] + modes.map(\.name) + compared.map { "\($0.name) extra" }
     ]
     for row in rows {
       let committed: String = modes.map { "\(row[$0].committedCount)/\(row[$0].proposalCount)" }.joined(separator: " ")
@@ -123,7 +139,7 @@ struct CompareReport {
         let value: Double = row[mode].millisecondsAtProposer?.median ?? 0
         let bar = String(repeating: mode.barMark, count: max(1, Int((value / max(longest, 0.001) * width).rounded())))
         table.append([
-          mode == .classic ? "\(row.workload.name) \(loss(row))" : "", mode.rawValue, "\(bar) \(ReportFormat.number(value)) ms",
+          mode == .classic ? "\(row.workload.name) \(loss(row))" : "", mode.name, "\(bar) \(ReportFormat.number(value)) ms",
         ])
       }
     }

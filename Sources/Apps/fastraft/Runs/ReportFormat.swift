@@ -44,6 +44,7 @@ extension TrackMode {
     case .acks: "o"
     case .direct: "@"
     case .recommended: "%"
+    case .suspended: "x"
     }
   }
 }

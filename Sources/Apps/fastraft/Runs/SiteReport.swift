@@ -40,22 +40,25 @@ struct SiteReport {
   }
 
   private var answer: [String] {
-    let classic = followers.map { wait(at: $0, .classic) }.reduce(0, +) / Double(followers.count)
-    let direct = followers.map { wait(at: $0, .direct) }.reduce(0, +) / Double(followers.count)
-    let percent = Int((100 * (1 - direct / classic)).rounded())
+    let classic = followersWait(.classic)
+    let recommended = followersWait(.recommended)
+    let percent = Int((100 * (1 - recommended / classic)).rounded())
     var lines = [
       "The best leader is \(names[leader]). A write there takes \(time(wait(at: leader, .classic))).",
-      "At the other sites, direct commits save \(percent)% on average: \(time(direct)) instead of \(time(classic)).",
+      "At the other sites, the recommended settings save \(percent)% on average: \(time(recommended)) instead of \(time(classic)).",
+      Credit(percentOf: classic, directOnly: followersWait(.suspended), recommended: recommended).sentence,
     ]
-    let other = comparison.bestLeader(.direct)
-    let otherMean = time(comparison[.direct, leader: other].meanMicroseconds)
-    let ownMean = time(comparison[.direct, leader: leader].meanMicroseconds)
+    let other = comparison.bestLeader(.recommended)
+    let otherMean = time(comparison[.recommended, leader: other].meanMicroseconds)
+    let ownMean = time(comparison[.recommended, leader: leader].meanMicroseconds)
     if otherMean != ownMean {
       lines[0] = "The best leader for classic Raft is \(names[leader]). A write there takes \(time(wait(at: leader, .classic)))."
-      lines.append("With direct commits, \(names[other]) is a better leader still: \(otherMean) over all sites, not \(ownMean).")
+      lines.append("With those settings, \(names[other]) is a better leader still: \(otherMean) over all sites, not \(ownMean).")
     }
     return lines
   }
+
+  private func followersWait(_ mode: TrackMode) -> Double { followers.map { wait(at: $0, mode) }.reduce(0, +) / Double(followers.count) }
 
   private var bars: [[String]] {
     let longest = Double(modes.flatMap { comparison[$0, leader: leader].microseconds }.max() ?? 1)
@@ -67,7 +70,7 @@ struct SiteReport {
         let width = Int((wait(at: site, mode) / longest * Self.barWidth).rounded())
         let bar = String(repeating: mode.barMark, count: max(width, 1))
         rows.append([
-          labels.popFirst() ?? "", mode.rawValue, bar, time(wait(at: site, mode)), ReportFormat.hundredths(ratio(at: site, mode)),
+          labels.popFirst() ?? "", mode.name, bar, time(wait(at: site, mode)), ReportFormat.hundredths(ratio(at: site, mode)),
         ])
       }
     }
@@ -75,7 +78,7 @@ struct SiteReport {
   }
 
   private var legend: [[String]] {
-    let rows = modes.map { [$0.rawValue, ReportFormat.number(comparison[$0, leader: leader].messagesPerWrite), $0.summary] }
+    let rows = modes.map { [$0.name, ReportFormat.number(comparison[$0, leader: leader].messagesPerWrite), $0.summary] }
     return [["mode", "messages", "meaning"]] + rows
   }
 
@@ -84,7 +87,7 @@ struct SiteReport {
       comparison[.classic, leader: $0].meanMicroseconds < comparison[.classic, leader: $1].meanMicroseconds
     }
     let rows = order.map { site in [names[site]] + modes.map { time(comparison[$0, leader: site].meanMicroseconds) } }
-    return [["leader"] + modes.map(\.rawValue)] + rows
+    return [["leader"] + modes.map(\.name)] + rows
   }
 
   private func time(_ microseconds: Double) -> String {
@@ -100,9 +103,10 @@ extension TrackMode {
     case .fast: "Fast Raft as published"
     case .eager: "Fast Raft with eager append"
     case .tuned: "Fast Raft with the tuned settings"
-    case .acks: "direct commits by acknowledgements, as when several sites write"
+    case .acks: "direct commits by acknowledgements only"
     case .direct: "direct commits by acknowledgements or votes, whichever is first"
-    case .recommended: "the settings of real nodes, with direct commits"
+    case .recommended: "the settings of real nodes: direct commits and the fast track"
+    case .suspended: "direct commits alone: the recommended settings, with fast proposals suspended"
     }
   }
 }

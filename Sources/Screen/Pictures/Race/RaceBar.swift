@@ -1,35 +1,30 @@
 import TerminalUI
 
-/// How long one lane's client has waited, as a bar under the ruler.
+/// How long the clients of one mode have waited, as a bar under the lanes.
 package struct RaceBar {
   private let name: String
   private let role: StyleRole
-  private let delayCount: Int
-  /// Nil if the bar is as long as its delays.
-  private let microseconds: UInt64?
+  /// Microseconds or message delays, the same for all bars.
+  private let amount: UInt64
   private let text: String
 
-  package init(name: String, role: StyleRole, delayCount: Int, microseconds: UInt64?, text: String) {
+  package init(name: String, role: StyleRole, amount: UInt64, text: String) {
     self.name = name
     self.role = role
-    self.delayCount = delayCount
-    self.microseconds = microseconds
+    self.amount = amount
     self.text = text
   }
 
-  /// Bars of time are scaled so that the longest ends with the last delay.
-  static func draw(
-    _ bars: [RaceBar], along ruler: RaceRuler, finish: (delayCount: Int, microseconds: UInt64)?, in area: Rect,
-    on canvas: inout PictureCanvas
-  ) {
+  /// - Parameter scaleMin: The least amount that fills the width. It keeps the scale still while the bars grow.
+  static func draw(_ bars: [RaceBar], scaleMin: UInt64, in area: Rect, on canvas: inout PictureCanvas) {
     guard !bars.isEmpty else { return }
-    let longestTime = max(bars.compactMap { $0.microseconds }.max() ?? 0, finish?.microseconds ?? 0, 1)
-    let fullLength = ruler.length(ofDelays: max(bars.map { $0.delayCount }.max() ?? 0, finish?.delayCount ?? 0, 1))
+    let scale = max(bars.map { $0.amount }.max() ?? 0, scaleMin, 1)
+    let start = (bars.map { $0.name.columns }.max() ?? 0) + 2
+    let fullLength = UInt64(max(area.width - start - 1, 0))
     var free = area
     for bar in bars {
       let block = free.takeTop(area.height / bars.count)
-      let length = bar.microseconds.map { Int($0 * UInt64(fullLength) / longestTime) } ?? ruler.length(ofDelays: bar.delayCount)
-      bar.draw(length: length, from: ruler.start - area.x, in: block, on: &canvas)
+      bar.draw(length: Int(bar.amount * fullLength / scale), from: start, in: block, on: &canvas)
     }
   }
 

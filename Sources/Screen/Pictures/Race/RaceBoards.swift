@@ -24,18 +24,20 @@ package struct RaceBoards {
   private let look: ClusterLook
   /// The node of the latest request, if there are so many requests that only that one is drawn.
   package var soleProposer: NodeID?
-  /// One for each lane, to stand under the ruler. May be empty.
+  /// They stand under the lanes. May be empty.
   package var bars: [RaceBar] = []
-  /// Where the slower lane will end. While the race plays, the scales are made for that.
-  package var finish: (delayCount: Int, microseconds: UInt64)?
+  /// While the race plays, the delays that the slower lane will take, and the longest bar's final amount. The scales are made for those.
+  package var finish: (delayCount: Int, amount: UInt64)?
   private static let labelWidth: Int = " S1 LEADER ".count
   private static let nameWidth: Int = " S1 ".count
+  /// A site's name gets up to this share of the width.
+  private static let siteWidthDivisor: Int = 8
   private static let widthForLongValues: Int = 110
   private static let longValueLength: Int = 12
   /// From this height on, the bars have a margin.
   private static let roomyHeight: Int = 24
   /// So many nodes of each lane matter more than the bars.
-  private static let nodeCountBeforeBars: Int = 5
+  private static let nodeCountBeforeBars: Int = 3
   private static let heightForThickBars: Int = 44
 
   package init(_ lanes: [Lane], selectedNode: NodeID?) {
@@ -59,19 +61,22 @@ package struct RaceBoards {
     let laneHeight = free.height / lanes.count
     let areas = lanes.map { _ in free.takeTop(laneHeight) }
     let nodesWidth = rect.width < BoardLayout.fullWidthMin ? Self.nameWidth : Self.labelWidth
-    let span = rect.columns(nodesWidth + 1)
+    let siteWidths = lanes.flatMap { $0.view.nodes }.compactMap { $0.site?.columns }
+    let sitesWidth = siteWidths.max().map { min($0, rect.width / Self.siteWidthDivisor) + 1 } ?? 0
+    let span = rect.columns(nodesWidth + sitesWidth + 1)
     let parts = zip(lanes, areas).map { part(of: $0, in: $1, span: span, canvas.glyphs) }
     let ruler = RaceRuler(delayCounts: parts.map { $0.delayCount }, finalCount: finish?.delayCount, over: span)
     ruler.draw(in: rulerLine, on: &canvas)
     for (position, part) in parts.enumerated() {
       let slots = part.delayCount > 0 ? ruler.slots(of: part.story, part.style) : WaveLayout(part.story, part.style, from: span.x).slots
-      let drawing = WavesDrawing(slots, part.view, look, part.rows, part.style, span: span.x - 1..<span.maxX)
+      let drawing = WavesDrawing(slots, part.view, look, part.rows, part.style, span: span.x - (sitesWidth > 0 ? 0 : 1)..<span.maxX)
       drawTitle(of: lanes[position], drawing, in: areas[position].row(0), on: &canvas)
       drawNodes(of: drawing, in: areas[position].columns(0, count: nodesWidth), on: &canvas)
+      drawSites(of: drawing, in: areas[position].columns(nodesWidth + 1, count: sitesWidth), on: &canvas)
       drawing.drawBackground(on: &canvas)
       drawing.draw(at: lanes[position].time, on: &canvas)
     }
-    RaceBar.draw(bars, along: ruler, finish: finish, in: barsArea, on: &canvas)
+    RaceBar.draw(bars, scaleMin: finish?.amount ?? 0, in: barsArea, on: &canvas)
   }
 
   private struct Part {
@@ -117,6 +122,14 @@ package struct RaceBoards {
     let room = row.inset(columns: 1, rows: 0).columns(title.columns + 1)
     guard let summary = lane.summaries.first(where: { $0.columns + 2 <= room.width }) else { return }
     canvas.buffer.write(canvas.glyphs.show(StyledText(" \(summary) ")), row: 0, aligned: .right, in: room)
+  }
+
+  private func drawSites(of drawing: WavesDrawing, in area: Rect, on canvas: inout PictureCanvas) {
+    guard !area.isEmpty else { return }
+    for (node, y) in zip(drawing.view.nodes, drawing.rows.lines) {
+      let site = canvas.glyphs.show(node.site ?? "").cut(toColumns: area.width - 1, ellipsis: canvas.glyphs.ellipsis)
+      canvas.write(StyledText(site), row: y - area.y, in: area)
+    }
   }
 
   private func drawNodes(of drawing: WavesDrawing, in area: Rect, on canvas: inout PictureCanvas) {

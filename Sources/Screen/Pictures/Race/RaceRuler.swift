@@ -44,9 +44,6 @@ struct RaceRuler {
     }
   }
 
-  /// The width of the first so many delays.
-  func length(ofDelays count: Int) -> Int { marks.last { $0.delay <= count }.map { $0.x + columnWidth - start - 1 } ?? 0 }
-
   func draw(in line: Rect, on canvas: inout PictureCanvas) {
     for mark in marks {
       let titles = [WaveStyle.title(ofDelay: mark.delay), "\(mark.delay)"].map { StyledText("│", .border) + StyledText($0, .dim) }

@@ -1,25 +1,29 @@
 import ClusterView
 import TerminalUI
 
-/// Draws the waits of the same requests on both tracks: the mean, the worst, and a histogram.
+/// Draws the waits of the same requests in each mode: the mean, the worst, and a histogram.
 package struct TrackWaitsDrawing {
-  struct Track {
+  package struct Track {
     let name: String
     let role: StyleRole
     let waits: [UInt64]
+
+    /// The waits must be in ascending order.
+    package init(name: String, role: StyleRole, waits: [UInt64]) {
+      self.name = name
+      self.role = role
+      self.waits = waits
+    }
 
     var median: UInt64 { ResultSummary.median(ofSorted: waits) ?? 0 }
     var figures: String { "mean \(durationText(ResultSummary.mean(of: waits) ?? 0)), worst \(durationText(waits.last ?? 0))" }
   }
 
-  private static let nameWidth: Int = "classic  ".count
+  private static let nameWidth: Int = "paper's rules  ".count
 
   let tracks: [Track]
 
-  /// The waits must be in ascending order.
-  package init(fast: [UInt64], classic: [UInt64]) {
-    tracks = [Track(name: "fast", role: .selfApproved, waits: fast), Track(name: "classic", role: .leaderApproved, waits: classic)]
-  }
+  package init(_ tracks: [Track]) { self.tracks = tracks }
 
   /// The histograms need a line for their axis.
   package func lines(in size: Size, glyphs: GlyphSet) -> [StyledText] {

@@ -30,10 +30,10 @@ extension SweepChart {
     var scene = ResultsScene(title: title, isTimeScale: true)
     scene.key = key
     for row in rows {
-      for bar in row.bars {
+      for (position, bar) in row.bars.enumerated() {
         scene.add(
-          mean: min(bar.mean ?? 0, scale), label: bar.isFast ? "" : row.name, track: bar.name, role: bar.role, time: bar.text,
-          note: bar.isFast ? row.difference : StyledText())
+          mean: min(bar.mean ?? 0, scale), label: position == 0 ? row.name : "", track: modes[position].name, role: modes[position].role,
+          time: bar.time + bar.spread, note: bar.difference)
       }
     }
     return scene.picture

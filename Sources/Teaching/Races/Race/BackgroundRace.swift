@@ -4,8 +4,8 @@ import Simulation
 
 /// The race of a run's many requests, for the summary of its results. It is run between frames, and repeats only what is new.
 package struct BackgroundRace: Sendable {
-  /// This many events take about ten milliseconds.
-  private static let eventsPerSlice: Int = 500
+  /// This many events of the lanes, with those of the other modes, take about ten milliseconds.
+  private static let eventsPerSlice: Int = 250
   /// The race of up to this many requests is over too soon to show its progress.
   private static let instantRequestCountMax: Int = 100
 
@@ -94,7 +94,12 @@ package struct BackgroundRace: Sendable {
     let lastPlayCount = current.playCount + Self.eventsPerSlice
     while current.playCount < lastPlayCount && !current.isOver { current.playForward() }
     isComplete = current.isOver
-    if isComplete { rows = current.rows } else { ending = current }
+    guard isComplete else {
+      ending = current
+      return
+    }
+    current.settleHiddenLanes()
+    rows = current.rows
   }
 }
 
@@ -108,6 +113,6 @@ extension BackgroundRace {
       let writeCount = max(madeCount + queue.count { $0.isProposal }, run.cluster.requests.count)
       return (WaitComparison.progress(madeCount, of: writeCount) + ".", [])
     }
-    return WaitComparison(rows.filter { $0.originalEvent ?? 0 <= run.cursor }).map { ($0.verdict + ".", $0.table) }
+    return WaitComparison(rows.filter { $0.originalEvent ?? 0 <= run.cursor }).map { ($0.summary, $0.table) }
   }
 }

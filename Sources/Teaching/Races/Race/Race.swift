@@ -7,13 +7,18 @@ import TextFormats
 ///
 /// Each of the two clusters is called a lane. Their events are interleaved in order of simulated time, and user actions apply to both.
 /// Random choices depend only on the link and on how many messages it has carried, so both lanes see the same network even though they send
-/// different messages.
+/// different messages. Further clusters, which are not drawn, repeat the actions in the other modes.
 package struct Race: Sendable {
   /// How many election timeouts a cluster gets to become idle.
   package static let settlingTimeoutsMax: Int = 40
 
   private var fastLane: RaceLane
   private var classicLane: RaceLane
+  private var hiddenLanes: [HiddenLane]
+  /// The mode of the lane that has the fast track.
+  package let fastMode: ComparedMode
+  /// The modes of all clusters.
+  package let modes: [ComparedMode]
   private let isLossy: Bool
   /// How far each lane's own clock is behind the race's. An idle cluster's clock stands at its last event, so two would differ.
   private var lags: (fast: UInt64, classic: UInt64) = (0, 0)
@@ -28,8 +33,10 @@ package struct Race: Sendable {
 
   /// Starts a race with a new cluster.
   ///
-  /// - Parameter lossPermille: The number of messages lost per thousand on each link.
-  package init(settings: ClusterSettings, lossPermille: Int = 0) {
+  /// - Parameters:
+  ///   - lossPermille: The number of messages lost per thousand on each link.
+  ///   - comparesAllModes: If false, the only further cluster is the one that shows what the recommended settings gain from.
+  package init(settings: ClusterSettings, lossPermille: Int = 0, comparesAllModes: Bool = true) {
     var settings = settings
     settings.fastPath = true
     settings.recordsDecisions = true
@@ -38,6 +45,11 @@ package struct Race: Sendable {
     isLossy = lossPermille > 0
     fastLane = RaceLane(settings: settings, lossPermille: lossPermille)
     classicLane = RaceLane(settings: settings.withoutFastTrack, lossPermille: lossPermille)
+    let own = ComparedMode(of: settings)
+    let shown: [ComparedMode] = [.classic, own]
+    fastMode = own
+    modes = ComparedMode.all(for: settings).filter { comparesAllModes || shown.contains($0) || ($0 == .directOnly && own == .recommended) }
+    hiddenLanes = modes.filter { !shown.contains($0) }.map { HiddenLane($0, from: settings, lossPermille: lossPermille) }
   }
 
   /// The run with the fast track.
@@ -58,6 +70,7 @@ extension Race {
   @discardableResult
   package mutating func playForward() -> CommitTrack {
     playCount += 1
+    playHiddenLanes(until: nextDue)
     if fastLane.nextDue + lags.fast <= classicLane.nextDue + lags.classic {
       fastLane.playForward()
       return .fast
@@ -70,6 +83,18 @@ extension Race {
   package mutating func play(until time: UInt64) {
     // The clusters do not affect each other, so their events need not alternate.
     playCount += fastLane.play(until: self.time(time, on: .fast)) + classicLane.play(until: self.time(time, on: .classic))
+    playHiddenLanes(until: time)
+  }
+
+  private mutating func playHiddenLanes(until time: UInt64) {
+    for position in hiddenLanes.indices { hiddenLanes[position].play(until: time) }
+  }
+
+  /// Lets the modes without a lane finish what the lanes have finished.
+  mutating func settleHiddenLanes() {
+    let now = time
+    let awaitsElection = isOver
+    for position in hiddenLanes.indices { hiddenLanes[position].settle(at: now, awaitsElection: awaitsElection) }
   }
 
   /// Repeats an input of the original run at its exact time. Events at that very time keep their order with the input.
@@ -78,6 +103,7 @@ extension Race {
   mutating func transfer(_ original: RaceInput, at time: UInt64) {
     if time > 0 { play(until: time - 1) }
     playCount += classicLane.play(until: self.time(time, on: .classic))
+    playHiddenLanes(until: time)
     let ownTime = self.time(time, on: .fast)
     while fastLane.nextDue <= ownTime && (fastLane.time < ownTime || fast.cursor + 1 < original.event) {
       fastLane.playForward()
@@ -104,6 +130,7 @@ extension Race {
     let now = time
     lags.fast = now - fastLane.time
     lags.classic = now - classicLane.time
+    for position in hiddenLanes.indices { hiddenLanes[position].lineUp(at: now) }
   }
 
   /// Runs until both clusters are idle, for at most `timeoutsMax` election timeouts.
@@ -134,10 +161,15 @@ extension Race {
       play(until: time)
       let fastInputs = try meant(fast)
       let classicInputs = try meant(classic)
+      if isAtRest { settleHiddenLanes() }
       if let input = fastInputs.first { prepareLanes(for: input) }
       if case .propose? = fastInputs.first { lineUp() }
       for (offset, input) in fastInputs.enumerated() { fastLane.apply(input, action: actionCount + offset) }
       for (offset, input) in classicInputs.enumerated() { classicLane.apply(input, action: actionCount + offset) }
+      for position in hiddenLanes.indices {
+        let inputs = (try? meant(hiddenLanes[position].lane.run)) ?? []
+        for (offset, input) in inputs.enumerated() { hiddenLanes[position].lane.apply(input, action: actionCount + offset) }
+      }
       actionCount += max(fastInputs.count, classicInputs.count)
       lastActionTime = time
     } else {
@@ -150,6 +182,10 @@ extension Race {
     let now = time
     fastLane.prepare(for: input, at: time(now, on: .fast))
     classicLane.prepare(for: input, at: time(now, on: .classic))
+    for position in hiddenLanes.indices {
+      let ownTime = hiddenLanes[position].ownTime(at: now)
+      hiddenLanes[position].lane.prepare(for: input, at: ownTime)
+    }
   }
 
   /// Returns the number of events that a step or play command asks for, or nil for other commands.
@@ -168,7 +204,7 @@ extension Race {
   /// - Parameter eventCount: The number of the run's events to repeat.
   package init(replaying run: Run, options: RaceOptions? = nil, eventCount: Int = .max) {
     let options: RaceOptions = options ?? RaceOptions(for: run.settings)
-    self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille)
+    self.init(settings: options.applied(to: run.settings), lossPermille: options.lossPermille, comparesAllModes: options.comparesAllModes)
     // The delay of the replayed inputs relative to the original run. It grows if the replay has a slower network.
     var lag: UInt64 = 0
     var replay = run
@@ -194,6 +230,7 @@ extension Race {
     prepareLanes(for: original.input)
     fastLane.transfer(original, action: actionCount, retries: retries)
     classicLane.transfer(original, action: actionCount, retries: retries)
+    for position in hiddenLanes.indices { hiddenLanes[position].lane.transfer(original, action: actionCount, retries: retries) }
     actionCount += 1
     lastActionTime = time
   }
@@ -203,6 +240,7 @@ extension Race {
   /// The proposals, oldest first, with their results in both clusters.
   package var rows: [RaceRow] {
     let others = Dictionary(keepingFirst: classicLane.submissions.map { ($0.action, $0) })
+    let hiddenSubmissions = hiddenLanes.map { Dictionary(keepingFirst: $0.lane.submissions.map { ($0.action, $0) }) }
     let jitter = fast.settings.jitterMicroseconds
     let precision = RacePrecision(fast.settings)
     return fastLane.submissions.compactMap { submission -> RaceRow? in
@@ -211,11 +249,16 @@ extension Race {
       let fastResult = fastLane.result(of: submission)
       let classicResult = classicLane.result(of: other)
       let elapsed = max(time(time, on: .fast), first.proposedAt) - first.proposedAt
+      var hiddenProgress: [ComparedMode: RaceProgress] = [:]
+      for (hidden, submissions) in zip(hiddenLanes, hiddenSubmissions) {
+        guard let own = submissions[submission.action] else { continue }
+        hiddenProgress[hidden.mode] = hidden.lane.progress(of: own, hidden.lane.result(of: own), elapsed: elapsed)
+      }
       return RaceRow(
         request: first.request, tag: first.tag, proposedAt: first.proposedAt, fast: fastResult,
         classic: classicResult, fastProgress: fastLane.progress(of: submission, fastResult, elapsed: elapsed),
-        classicProgress: classicLane.progress(of: other, classicResult, elapsed: elapsed), jitterMicroseconds: jitter,
-        precision: precision, originalEvent: submission.originalEvent)
+        classicProgress: classicLane.progress(of: other, classicResult, elapsed: elapsed), fastMode: fastMode, modes: modes,
+        hiddenProgress: hiddenProgress, jitterMicroseconds: jitter, precision: precision, originalEvent: submission.originalEvent)
     }
   }
 
@@ -223,6 +266,12 @@ extension Race {
 
   /// The network traffic of each cluster since the first proposal.
   package var traffic: (fast: RaceTraffic, classic: RaceTraffic) { (fastLane.traffic, classicLane.traffic) }
+
+  /// The number of messages that a mode has sent since the first proposal.
+  package func messageCount(in mode: ComparedMode) -> Int {
+    if let hidden = hiddenLanes.first(where: { $0.mode == mode }) { return hidden.lane.traffic.messageCount }
+    return (mode == .classic ? classicLane : fastLane).traffic.messageCount
+  }
 
   /// The overall score of the race so far.
   package var standing: RaceScore { RaceScore(rows) }

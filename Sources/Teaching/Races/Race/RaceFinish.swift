@@ -7,9 +7,10 @@ package struct RaceFinish: Sendable {
   package let request: RequestID
   /// The number of proposals in the race so far.
   package let proposalCount: Int
-  /// The message delays and the time of the slower lane.
+  /// The message delays of the slower lane.
   package private(set) var delayCount: Int = 0
-  package private(set) var microseconds: UInt64 = 0
+  /// The final progress in each mode.
+  package let row: RaceRow
 
   /// Enough for several elections.
   private static let eventCountMax: Int = 2000
@@ -21,13 +22,13 @@ package struct RaceFinish: Sendable {
     let proposedAt = script.race.rows.last?.proposedAt
     var ahead = script
     for _ in 0..<Self.eventCountMax where !ahead.isFinished { _ = ahead.playForward() }
-    let rows = ahead.race.rows
+    let rows = ahead.outcome.rows
     guard let row = rows.filter({ $0.proposedAt == proposedAt }).slowestRival else { return nil }
     request = row.request
+    self.row = row
     for (run, progress) in [(ahead.race.fast, row.fastProgress), (ahead.race.classic, row.classicProgress)] {
       let record = run.cluster.requestHistory.record(of: progress.attempt)
       delayCount = max(delayCount, record?.answer?.path.count ?? 0)
-      if progress.isAnswered { microseconds = max(microseconds, progress.microseconds) }
     }
   }
 }

@@ -2,7 +2,7 @@ import Raft
 import Runs
 import Simulation
 
-/// One of the two clusters in a race, together with a client that retries proposals. The client behaves the same way in both clusters.
+/// One of the clusters in a race, together with a client that retries proposals. The client behaves the same way in every cluster.
 ///
 /// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. The run's journal records
 /// only inputs, so a retry counts as a new request and is not deduplicated. The client never retries while an earlier attempt is making
@@ -16,6 +16,7 @@ struct RaceLane: Sendable {
     let node: NodeID
     /// The term of the latest leader when the client first submitted the proposal.
     let firstTerm: Term
+    let firstLeader: NodeID?
     /// The position of each attempt in `lane.proposals`. Never empty.
     var attempts: [Int]
     /// The term of the leader that the proposing node was following when the client last submitted the proposal.
@@ -27,6 +28,8 @@ struct RaceLane: Sendable {
     /// Whether a leader was elected before the answer.
     var sawElection: Bool = false
     var sawProposerDown: Bool = false
+    /// Whether a tick found its node without a leader that can reach a quorum.
+    var sawOutage: Bool = false
   }
 
   /// With pre-vote, a node that is cut off from the leader waits in vain.
@@ -153,8 +156,8 @@ struct RaceLane: Sendable {
       openingTraffic = openingTraffic ?? trafficBefore
       let node: NodeID = lane.proposals[attempt].request.client
       let submission = Submission(
-        action: action, input: input, node: node, firstTerm: cluster.leaderTermLast, attempts: [attempt],
-        attemptTerm: cluster.leader(of: node)?.term)
+        action: action, input: input, node: node, firstTerm: cluster.leaderTermLast, firstLeader: cluster.leader,
+        attempts: [attempt], attemptTerm: cluster.leader(of: node)?.term)
       unanswered.append(submissions.count)
       submissions.append(submission)
     }
@@ -178,6 +181,7 @@ struct RaceLane: Sendable {
     let term = cluster.leaderTermLast
     for position in unanswered {
       if afterTick { submissions[position].ticksSinceAttempt += 1 }
+      if afterTick && !cluster.hasWorkingLeader(for: submissions[position].node) { submissions[position].sawOutage = true }
       if term != submissions[position].firstTerm { submissions[position].sawElection = true }
       if cluster.running(submissions[position].node) == nil { submissions[position].sawProposerDown = true }
     }
@@ -301,7 +305,7 @@ extension RaceLane {
       committedAfter: counted?.commit?.path.count, answeredAfter: counted?.answer?.path.count,
       microseconds: outcome.microsecondsAtProposer ?? elapsed,
       microsecondsAtLeader: outcome.microseconds, retryCount: submission.attempts.count - 1, wait: wait,
-      isWaiting: !outcome.isAnswered && isOngoing(wait, at: submission.node), isLost: isLost)
+      isWaiting: !outcome.isAnswered && isOngoing(wait, at: submission.node), isLost: isLost, leader: submission.firstLeader)
   }
 
   private func isOngoing(_ wait: RaceWait?, at proposer: NodeID) -> Bool {
@@ -333,6 +337,7 @@ extension RaceLane {
         } == true
       return isCutOff && !result.isAnswered ? .link : .election
     }
+    if submission.sawOutage && (hasTimer || submission.attempts.count > 1) { return .quorum }
     if submission.attempts.count > 1 { return .retry }
     // Backing off and waiting for votes are inherent costs of the fast track. Don't report them as a `RaceWait`, because that would exclude
     // the proposal from the race's score.
@@ -351,6 +356,11 @@ extension FallBack {
 }
 
 extension Cluster {
+  fileprivate func hasWorkingLeader(for client: NodeID) -> Bool {
+    guard let leader = leader(of: client).flatMap({ node($0.replica.id) }) else { return false }
+    return reachesQuorum(leader)
+  }
+
   /// Returns the leader that a node follows, provided that it is still leading and the node can reach it.
   fileprivate func leader(of node: NodeID) -> RunningNode? {
     guard let id = running(node)?.leader, let leader = running(id), leader.role == .leader else { return nil }

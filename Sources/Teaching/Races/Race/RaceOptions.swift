@@ -22,6 +22,9 @@ package struct RaceOptions: Hashable, Sendable {
   /// Whether a proposer in the fast-track cluster counts acknowledgements and votes itself (rule E6).
   package var commitsDirectly: Bool
 
+  /// If false, the verdict is about the two lanes alone.
+  package var comparesAllModes: Bool = true
+
   package init(for settings: ClusterSettings) {
     appendsEagerly = settings.options[.eager]
     commitsDirectly = settings.options[.direct]
@@ -41,9 +44,7 @@ package struct RaceOptions: Hashable, Sendable {
     var settings = settings
     switch rules {
     case .recommended?: settings.adoptRecommended()
-    case .paper?:
-      settings.options = settings.options.filter { !$0.needsFastTrack }
-      settings.yieldsUnderContention = false
+    case .paper?: settings.adoptPapersRules()
     case nil: break
     }
     return settings

@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 import TextFormats
 
@@ -23,6 +24,8 @@ package struct RaceProgress: Hashable, Sendable {
   package var isWaiting: Bool = false
   /// Whether the value can no longer commit, and the client does not send it again.
   package var isLost: Bool = false
+  /// The leader when the client first asked.
+  var leader: NodeID?
 
   /// Unless the client retried, only the length of the wait is known, not its cause.
   var waitText: String? { wait == .retry && retryCount == 0 ? "a timer" : wait?.text }

@@ -7,8 +7,8 @@ import TextFormats
 package struct RaceReport: Sendable {
   package enum Tone: Hashable, Sendable {
     case neutral, waiting, elected
-    case leads(CommitTrack)
-    case won(CommitTrack)
+    case leads(ComparedMode)
+    case won(ComparedMode)
   }
 
   package let rows: [RaceRow]
@@ -18,39 +18,49 @@ package struct RaceReport: Sendable {
   package let comparison: WaitComparison?
   /// Has no full stop.
   package private(set) var headline: String = "Fast track or classic Raft?"
-  package private(set) var detail: String = ""
+  /// The sentences after the headline, most important first.
+  package private(set) var details: [String] = []
+  /// The figures behind the headline, if that is a verdict.
+  package private(set) var ranking: ModeRanking?
+  /// What each mode has sent since the first proposal.
+  package private(set) var messageCounts: [ComparedMode: Int] = [:]
   package private(set) var tone: Tone = .neutral
   /// How many proposals each cluster has committed.
   package private(set) var commitsText: String = "no proposals yet"
 
+  package var detail: String { details.joined(separator: " ") }
   package var hasManyRows: Bool { rows.count > Run.fewRequestsMax }
 
   /// - Parameter finish: Which request to follow, if that is known in advance.
-  package init(_ script: RepeatableRace, unit: RaceUnit = .time, finish: RaceFinish? = nil) {
-    let rows = script.race.rows
+  package init(_ script: RepeatableRace, finish: RaceFinish? = nil) {
+    let outcome = script.outcome
+    let rows = outcome.rows
     self.rows = rows
     comparison = WaitComparison(rows)
     shownRow = rows.last { $0.request == finish?.request } ?? rows.slowestRival
     guard let latest = shownRow else { return }
+    for mode in outcome.modes { messageCounts[mode] = outcome.messageCount(in: mode) }
     let score = RaceScore(rows)
     commitsText = "commits: fast \(score.fastCommitCount)/\(rows.count), classic \(score.classicCommitCount)/\(rows.count)"
     let total = rows.count + script.pendingProposalCount
-    let haveEnded = rows.allSatisfy { $0.isAnswered } || script.isOver
+    let haveEnded = rows.allSatisfy { $0.isAnsweredInEveryMode } || script.isOver
     let isComplete = rows.count == total && haveEnded
     if isComplete, let comparison {
-      headline = comparison.verdict
-      detail = comparison.details.joined(separator: " ")
-      tone = comparison.winner.map { .won($0) } ?? .neutral
+      tell(comparison.verdict, from: comparison.ranking)
+      details += comparison.details
     } else if total > Run.fewRequestsMax {
       headline = WaitComparison.progress(rows.count, of: total)
     } else if script.race.hasLeaderChanged(since: latest) {
       tellLeaders(of: script.race)
-      detail = latest.verdict ?? ""
+      details = latest.verdict.map { [$0] } ?? []
     } else if let waitText = latest.waitText {
       headline = "No winner: \(waitText)"
       tone = .waiting
-    } else if let lead = RaceLead(latest, unit: unit) {
-      tell(lead, of: latest)
+    } else if latest.isAnswered && latest.isInterruptedInAnyMode {
+      headline = "No winner: the request met an outage"
+      tone = .waiting
+    } else if latest.isAnsweredInEveryMode, let ranking = ModeRanking([latest]) {
+      tell(rows.count > 1 ? "For ‘\(latest.tag)’, \(ranking.verdict)" : ranking.verdict.asOpening, from: ranking)
     } else if isComplete && !latest.fast.isAnswered && !latest.classic.isAnswered {
       headline = "No winner: neither lane has answered ‘\(latest.tag)’"
     } else {
@@ -58,7 +68,7 @@ package struct RaceReport: Sendable {
     }
   }
 
-  /// Says which lane is ahead while at least one has not answered.
+  /// Says which lane is ahead while some mode has not answered.
   private mutating func tellLead(in row: RaceRow) {
     let fastCommit = row.fast.isCommitted ? row.fast.microseconds ?? 0 : .max
     let classicCommit = row.classic.isCommitted ? row.classic.microseconds ?? 0 : .max
@@ -69,27 +79,22 @@ package struct RaceReport: Sendable {
       if rivalCount > 1 { headline = "\(rivalCount) proposals collide; the lanes follow ‘\(row.tag)’" }
       return
     }
+    if row.isAnswered {
+      headline = "Both lanes have answered ‘\(row.tag)’"
+      return
+    }
     let isFastAhead = hasAnswer ? row.fast.isAnswered : fastCommit < classicCommit
-    let deed = hasAnswer ? "has answered its client" : "committed ‘\(row.tag)’ first"
-    headline = "\(isFastAhead ? row.fastLaneName : "Classic Raft") leads: it \(deed)"
-    tone = .leads(isFastAhead ? .fast : .classic)
+    let ahead = isFastAhead ? row.fastMode : .classic
+    let behind = isFastAhead ? .classic : row.fastMode
+    headline = "\(ahead.says(hasAnswer ? "answer" : "commit").asOpening) ‘\(row.tag)’ before \(behind.phrase)"
+    tone = .leads(ahead)
   }
-  private mutating func tell(_ lead: RaceLead, of row: RaceRow) {
-    headline = "It is a tie"
-    if let track = lead.track {
-      headline = "\(track == .fast ? row.fastLaneName : "Classic Raft") wins by \(lead.amount)"
-      tone = .won(track)
-    }
-    if rows.count > 1 { headline += " for ‘\(row.tag)’" }
-    // The winner's figures come first, because the headline names it.
-    let first = lead.track == .classic ? row.classicProgress : row.fastProgress
-    let second = lead.track == .classic ? row.fastProgress : row.classicProgress
-    guard let answer = first.answeredAfter, let otherAnswer = second.answeredAfter else { return }
-    detail = "Answered after \(counted(answer, "delay")) " + (answer == otherAnswer ? "in both" : "against \(otherAnswer)")
-    if let commit = first.committedAfter, let otherCommit = second.committedAfter {
-      detail += ", and committed after \(commit) against \(otherCommit)"
-    }
-    detail += "."
+
+  private mutating func tell(_ verdict: String, from ranking: ModeRanking?) {
+    self.ranking = ranking
+    headline = verdict
+    details = ranking?.credit.map { [$0] } ?? []
+    tone = ranking?.winner.map { .won($0) } ?? .neutral
   }
 
   private mutating func tellLeaders(of race: Race) {
@@ -123,8 +128,6 @@ extension Race {
 }
 
 extension RepeatableRace {
-  fileprivate var isOver: Bool { backlog == 0 && race.isOver }
-
   package var networkText: String {
     let ownNetwork = race.fast.settings.siteNames.isEmpty ? "unchanged" : "your sites"
     return options.farNode.map { "\(nodeName($0)) is far" } ?? options.network?.title ?? ownNetwork

@@ -14,11 +14,22 @@ package struct RaceRow: Hashable, Sendable {
   package var classic: ProposalResult
   package var fastProgress: RaceProgress
   package var classicProgress: RaceProgress
+  /// The mode of the lane that has the fast track.
+  package var fastMode: ComparedMode
+  /// Every mode of the race, including those without a lane.
+  package var modes: [ComparedMode]
+  /// The progress in the modes without a lane. A cluster that could not take the proposal has none.
+  var hiddenProgress: [ComparedMode: RaceProgress]
   /// The most that jitter can add to one message's latency.
   package var jitterMicroseconds: UInt64
   package var precision: RacePrecision
   /// The event of the original run that made the proposal. Nil if it was made in the race.
   package var originalEvent: Int?
+
+  package func progress(in mode: ComparedMode) -> RaceProgress? {
+    if mode == .classic { return classicProgress }
+    return mode == fastMode ? fastProgress : hiddenProgress[mode]
+  }
 
   /// Whether the proposal waited for an election or a retry in either cluster. Such a proposal has no winner.
   package var hasWaited: Bool { fastProgress.wait != nil || classicProgress.wait != nil }
@@ -42,25 +53,22 @@ package struct RaceRow: Hashable, Sendable {
   /// rounded first, so that the numbers on the screen add up. Nil if either cluster waited for an election or a retry, or has not answered.
   package var marginMicroseconds: Int64? {
     guard !hasWaited, let one = fast.microsecondsAtProposer, let other = classic.microsecondsAtProposer else { return nil }
-    let isTie = max(one, other) - min(one, other) <= tieMicrosecondsMax
+    let isTie = max(one, other) - min(one, other) <= tieMicrosecondsMax(between: fastMode, and: .classic)
     return isTie ? 0 : precision.roundedDown(other) - precision.roundedDown(one)
   }
 
   /// The largest difference that jitter can explain: that of each message delay if both answers took as many, and otherwise that of one.
-  var tieMicrosecondsMax: UInt64 {
-    let messageCount = delaysAhead == 0 ? max(fastProgress.answeredAfter ?? 1, 1) : 1
-    return jitterMicroseconds * UInt64(messageCount)
+  func tieMicrosecondsMax(between one: ComparedMode, and other: ComparedMode) -> UInt64 {
+    guard let delays = progress(in: one)?.answeredAfter, delays == progress(in: other)?.answeredAfter else { return jitterMicroseconds }
+    return jitterMicroseconds * UInt64(max(delays, 1))
   }
 
-  /// Names the fast-track cluster as a winner. A direct commit by acknowledgements can win without the fast track.
-  package var fastLaneName: String { fast.track != .fast && !fast.fallBacks.isEmpty ? "The fast lane" : "The fast track" }
-
-  /// The outcome as a sentence, or nil until both clusters have answered the proposal.
+  /// The outcome in the two lanes as a sentence, or nil until both clusters have answered the proposal.
   package var verdict: String? {
     guard fast.isAnswered && classic.isAnswered else { return nil }
     if let waitText { return "No winner: \(waitText)." }
-    guard let margin = marginMicroseconds, margin != 0 else { return "It is a tie." }
-    return "\(margin > 0 ? fastLaneName : "Classic Raft") wins by \(precision.text(margin.magnitude))."
+    guard let lead = RaceLead(self, unit: .time), lead.track != nil else { return "It is a tie." }
+    return lead.text.asOpening + "."
   }
 
   /// The number of message delays that the fast track saved, negative if it needed more. Nil if either cluster waited for an election or a

@@ -54,9 +54,10 @@ package struct RepeatableRace: Sendable {
   private var lastStepTime: UInt64
   private var lastStepPlayCount: Int
 
-  package init(replaying run: Run) {
+  package init(replaying run: Run, comparesAllModes: Bool = true) {
     origin = run
     options = RaceOptions(for: run.settings)
+    options.comparesAllModes = comparesAllModes
     var end = run
     end.seek(to: end.eventCount)
     finishedOrigin = end
@@ -88,6 +89,16 @@ package struct RepeatableRace: Sendable {
   package var isFinished: Bool { pending.isEmpty && race.isFinished }
   /// The simulated time of whatever ``playForward()`` does next, in microseconds.
   package var nextDue: UInt64 { isStepDue ? race.time : race.nextDue }
+
+  var isOver: Bool { backlog == 0 && race.isOver }
+
+  /// The race with its results. While the lanes rest, it includes what the other modes have yet to finish.
+  package var outcome: Race {
+    let isResting = pending.first.map { waitsForIdle($0) && race.isAtRest } ?? isOver
+    var outcome = race
+    if isResting { outcome.settleHiddenLanes() }
+    return outcome
+  }
 
   private var isStepDue: Bool { pending.first.map { race.time >= lastStepTime + $0.gap && (!waitsForIdle($0) || race.isAtRest) } ?? false }
 
@@ -254,6 +265,7 @@ package struct RepeatableRace: Sendable {
     } else if let original = step.original {
       race.play(until: race.time)
       if step.isInterrupted && waitsForIdle(step) { race.alignClocks() }
+      if waitsForIdle(step) { race.settleHiddenLanes() }
       if original.isProposal { race.lineUp() }
       race.transfer(original)
     } else {

@@ -3,15 +3,15 @@ import Runs
 import Simulation
 import TextFormats
 
-/// Compares what the same requests waited on the two tracks. Results and the race both show this one.
+/// Compares what the same requests waited in each mode. Results and the race both show this one.
 package struct WaitComparison: Sendable {
   private enum Kind: CaseIterable {
     case notSlower, slower
-    /// Either lane failed it, or it waited for an election or a repair. How long that takes is chance.
+    /// A mode failed it, or it waited for an election or a repair. How long that takes is chance.
     case setApart
 
     init(_ row: RaceRow) {
-      guard row.isAnswered && !row.isInterrupted else {
+      guard row.isAnsweredInEveryMode && !row.isInterruptedInAnyMode else {
         self = .setApart
         return
       }
@@ -25,8 +25,8 @@ package struct WaitComparison: Sendable {
 
     /// Why its requests are set apart.
     var troubles: [String] {
-      let outage = rows.contains { $0.isInterrupted } ? ["outage"] : []
-      return outage + (rows.contains { !$0.isInterrupted && !$0.isAnswered } ? ["failure"] : [])
+      let outage = rows.contains { $0.isInterruptedInAnyMode } ? ["outage"] : []
+      return outage + (rows.contains { !$0.isInterruptedInAnyMode && !$0.isAnsweredInEveryMode } ? ["failure"] : [])
     }
 
     var name: String {
@@ -38,49 +38,41 @@ package struct WaitComparison: Sendable {
     }
   }
 
-  /// The waits of the judged requests, in microseconds and in ascending order.
-  package let fastWaits: [UInt64]
-  package let classicWaits: [UInt64]
+  /// Nil if no request is judged.
+  package let ranking: ModeRanking?
+  private let judged: [RaceRow]
   /// Every request is in exactly one.
   private let groups: [Group]
-  private let jitter: UInt64
+  private let fastMode: ComparedMode
   private let precision: RacePrecision
 
   /// Returns nil for fewer than two requests.
   package init?(_ rows: [RaceRow]) {
     guard rows.count > 1 else { return nil }
     groups = Kind.allCases.map { kind in Group(kind: kind, rows: rows.filter { Kind($0) == kind }) }.filter { !$0.rows.isEmpty }
-    let judged = groups.filter { $0.kind != .setApart }.flatMap { $0.rows }
-    fastWaits = judged.map { $0.fastProgress.microseconds }.sorted()
-    classicWaits = judged.map { $0.classicProgress.microseconds }.sorted()
-    jitter = rows[0].jitterMicroseconds
+    judged = groups.filter { $0.kind != .setApart }.flatMap { $0.rows }
+    ranking = ModeRanking(judged)
+    fastMode = rows[0].fastMode
     precision = rows[0].precision
   }
 
-  /// The track with the shorter mean wait. Nil if the jitter of one message can explain the difference.
-  package var winner: CommitTrack? {
-    let fast = Self.mean(of: fastWaits)
-    let classic = Self.mean(of: classicWaits)
-    let isTie = max(fast, classic) - min(fast, classic) <= jitter || precision.text(fast) == precision.text(classic)
-    if isTie { return nil }
-    return fast < classic ? .fast : .classic
-  }
+  /// The waits of the judged requests, in microseconds and in ascending order.
+  package func waits(in mode: ComparedMode) -> [UInt64] { judged.compactMap { $0.progress(in: mode)?.microseconds }.sorted() }
 
   /// Has no full stop.
   package var verdict: String {
     let requestCount = groups.reduce(0) { $0 + $1.rows.count }
-    if fastWaits.isEmpty { return "Over \(requestCount) requests, there is no winner" }
+    guard let ranking else { return "Over \(requestCount) requests, there is no winner" }
     let omitted = groups.flatMap { $0.troubles }.map { $0 + "s" }
     let scope = omitted.isEmpty ? "Over \(requestCount) requests" : "Without \(omitted.joined(separator: " and "))"
-    let fast = meanText(fastWaits)
-    let classic = meanText(classicWaits)
-    let result =
-      switch winner {
-      case .fast?: "the fast track wins: mean \(fast) against \(classic)"
-      case .classic?: "classic Raft wins: mean \(classic) against \(fast)"
-      case nil: "the means tie: fast \(fast), classic \(classic)"
-      }
-    return "\(scope), \(result)"
+    return "\(scope), \(ranking.verdict)"
+  }
+
+  /// The figures behind the verdict in one line, for where there are no bars.
+  package var summary: String {
+    guard let ranking else { return verdict + "." }
+    let means = ranking.ranked.map { "\($0 == .classic ? "classic" : $0.name) \(precision.text(ranking.mean(in: $0)))" }
+    return "Mean of \(counted(judged.count, "wait")): \(means.joined(separator: ", "))."
   }
 
   /// A heading, and a row for each class of requests. A lane's mean and worst wait are those of the requests that it answered.
@@ -106,29 +98,37 @@ package struct WaitComparison: Sendable {
     var scope = ""
     if let apart = groups.first(where: { $0.kind == .setApart }) {
       sentences.append("\(apart.rows.count) met \(apart.troubles.first == "outage" ? "an" : "a") \(apart.name).")
-      scope = " of the other \(fastWaits.count)"
+      scope = " of the other \(judged.count)"
     }
     let rows = groups.flatMap { $0.rows }
-    let failures = [rows.count { !$0.fast.isAnswered }, rows.count { !$0.classic.isAnswered }]
-    if failures != [0, 0] { sentences.append("Unanswered: fast \(failures[0]), classic \(failures[1]).") }
-    guard fastWaits.count > 1, let fast = fastWaits.last, let classic = classicWaits.last else { return sentences }
-    if slowerCount > 0 { sentences.append("\(slowerCount)\(scope) \(slowerCount == 1 ? "was" : "were") slower on the fast track.") }
-    return sentences + ["Worst\(scope): fast \(precision.text(fast)), classic \(precision.text(classic))."]
+    let failures = rows[0].modes.compactMap { mode -> String? in
+      let count = rows.count { $0.progress(in: mode)?.isAnswered != true }
+      return count == 0 ? nil : "\(mode.name) \(count)"
+    }
+    if !failures.isEmpty { sentences.append("Unanswered: \(failures.joined(separator: ", ")).") }
+    guard judged.count > 1, let fast = waits(in: fastMode).last, let classic = waits(in: .classic).last else { return sentences }
+    if slowerCount > 0 {
+      sentences.append("\(slowerCount)\(scope) \(slowerCount == 1 ? "was" : "were") slower \(fastMode.circumstance) than in classic Raft.")
+    }
+    return sentences + ["Worst\(scope): \(fastMode.name) \(precision.text(fast)), classic Raft \(precision.text(classic))."]
   }
 
   /// What stands in for the verdict until every request has ended. It has no full stop.
   static func progress(_ count: Int, of total: Int) -> String { "Comparing the tracks: \(count) of \(total) requests made" }
 
-  private func meanText(_ waits: [UInt64]) -> String { precision.text(Self.mean(of: waits)) }
-
-  private static func mean(of waits: [UInt64]) -> UInt64 { waits.reduce(0, +) / UInt64(max(waits.count, 1)) }
+  private func meanText(_ waits: [UInt64]) -> String { precision.text(waits.reduce(0, +) / UInt64(max(waits.count, 1))) }
 }
 
 extension RaceRow {
   var isAnswered: Bool { fast.isAnswered && classic.isAnswered }
 
-  /// Whether the comparison sets the request apart.
-  package var isInterrupted: Bool {
-    [fastProgress.wait, classicProgress.wait].contains { [.election, .restart, .quorum].contains($0) }
-  }
+  /// Whether the request met an outage in one of the two lanes.
+  package var isInterrupted: Bool { fastProgress.isInterrupted || classicProgress.isInterrupted }
+
+  var isAnsweredInEveryMode: Bool { modes.allSatisfy { progress(in: $0)?.isAnswered == true } }
+  var isInterruptedInAnyMode: Bool { modes.contains { progress(in: $0)?.isInterrupted == true } }
+}
+
+extension RaceProgress {
+  fileprivate var isInterrupted: Bool { [.election, .restart, .quorum].contains(wait) }
 }

@@ -33,10 +33,15 @@ extension Sweep {
     }
   }
 
-  /// The sentences that say where the fast track stops winning. Empty until every condition has been measured.
+  /// The sentences that say where each mechanism pays. Empty until every condition has been measured.
   package var verdict: [String] {
     guard isComplete else { return [] }
-    return axis == .proposer ? verdictByProposer : verdictInOrder
+    let direct =
+      saving(of: .directOnly, on: .classic).map { "Direct commits alone save \($0)" } ?? "Direct commits alone bring no clear gain"
+    let added =
+      saving(of: .recommended, on: .directOnly).map { "The fast track saves another \($0)" } ?? "The fast track adds no clear gain"
+    let others = cluster.modes.filter { $0 == .paper || $0 == .custom }.map(standing)
+    return [direct + cost(of: .directOnly, on: .classic), added + cost(of: .recommended, on: .directOnly)] + others
   }
 
   /// What a reader needs to know besides the waits.
@@ -57,50 +62,53 @@ extension Sweep {
   }
 
   private var costText: String? {
-    guard let first = points.first, first.classic.messagesPerWrite > 0 else { return nil }
-    let fast = Int(first.fast.messagesPerWrite.rounded())
-    let classic = Int(first.classic.messagesPerWrite.rounded())
-    return "At the lowest load, a write takes \(fast) messages instead of \(classic)."
+    guard let first = points.first, first[.classic].messagesPerWrite > 0 else { return nil }
+    let with = Int(first[.recommended].messagesPerWrite.rounded())
+    let without = Int(first[.directOnly].messagesPerWrite.rounded())
+    return "At low load, a write takes \(with) messages with the fast track, and \(without) without."
   }
 
-  private var verdictInOrder: [String] {
-    let wins = points.prefix { $0.winner == .fast }
-    let rest = points.dropFirst(wins.count)
-    var sentences: [String] = []
-    if let last = wins.last {
-      let range = rest.isEmpty ? "in every row, up to" : "up to"
-      sentences.append("The fast track wins \(range) \(phrase(for: last.condition)).")
-    } else if let first = points.first {
-      sentences.append("The fast track does not clearly win even at \(phrase(for: first.condition)).")
-    }
-    if let loss = rest.first(where: { $0.winner == .classic }) {
-      sentences.append(loss == points.first ? "Classic Raft does." : "Classic Raft wins at \(phrase(for: loss.condition)).")
-    } else if !rest.isEmpty {
-      sentences.append("Classic Raft never clearly wins.")
-    }
-    if let win = rest.first(where: { $0.winner == .fast }) { sentences.append("The fast track is ahead at \(phrase(for: win.condition)).") }
-    return sentences
+  /// Such as `5 to 20% up to 1% loss`, in percent of classic Raft's wait. Nil if the mode wins nowhere.
+  private func saving(of mode: ComparedMode, on other: ComparedMode) -> String? {
+    // A row with unanswered writes has no percentage.
+    let complete = points.filter { $0.contest(mode).extraPercent != nil && $0.contest(other).extraPercent != nil }
+    let won = complete.filter { $0.contest(mode, against: other).result == .won }
+    let percents = won.map { ($0.contest(other).extraPercent ?? 0) - ($0.contest(mode).extraPercent ?? 0) }
+    guard let place = rows(won), let least = percents.min(), let most = percents.max() else { return nil }
+    return (least == most ? "" : "\(least) to ") + "\(most)% \(place)"
   }
 
-  private var verdictByProposer: [String] {
-    func nodes(wonBy winner: CommitTrack?) -> [NodeID] {
-      points.compactMap { point in if case .proposer(let node) = point.condition, point.winner == winner { node } else { nil } }
-    }
-    let fast = nodes(wonBy: .fast)
-    let classic = nodes(wonBy: .classic)
-    let tied = nodes(wonBy: nil)
-    var sentences = [fast.isEmpty ? "The fast track wins at no node." : "The fast track wins at \(nodeNames(fast))."]
-    if !classic.isEmpty { sentences.append("Classic Raft wins at \(nodeNames(classic)).") }
-    if !tied.isEmpty { sentences.append("They tie at \(nodeNames(tied)).") }
-    return sentences
+  /// The end of a sentence about a saving.
+  private func cost(of mode: ComparedMode, on other: ComparedMode) -> String {
+    rows(points.filter { $0.contest(mode, against: other).result == .lost }).map { ". The wait is longer \($0)." } ?? "."
   }
 
-  private func phrase(for condition: Condition) -> String {
-    switch condition {
-    case .load(let load):
-      "\(Self.decimal(hundredths: load)) \(load == 100 ? "write" : "writes") per round trip (\(perSecond(atLoad: load)) a second)"
-    case .loss(let permille): "\(permille / 10)% loss"
-    case .proposer(let node): nodeName(node)
+  private func standing(of mode: ComparedMode) -> String {
+    let won = rows(points.filter { $0.contest(mode).result == .won })
+    let lost = rows(points.filter { $0.contest(mode).result == .lost })
+    let name = mode.phrase.asOpening
+    guard let won else { return lost.map { "\(name) lose to classic Raft \($0)." } ?? "\(name) never clearly beat classic Raft." }
+    return "\(name) beat classic Raft \(won)" + (lost.map { ", and lose \($0)." } ?? ".")
+  }
+
+  /// Such as `up to 5% loss`. Nil if there are none.
+  private func rows(_ chosen: [Point]) -> String? {
+    guard let first = chosen.first, let last = chosen.last else { return nil }
+    if chosen.count == points.count { return "in every row" }
+    let names = chosen.map { label(of: $0.condition).name }
+    let lastName = names[names.count - 1]
+    if axis != .proposer && chosen.count > 1 {
+      if last == points[chosen.count - 1] { return "up to " + phrase(lastName) }
+      if first == points[points.count - chosen.count] { return "from " + phrase(names[0]) }
+    }
+    return "at " + phrase(names.count == 1 ? lastName : names.dropLast().joined(separator: ", ") + " and " + lastName)
+  }
+
+  private func phrase(_ amount: String) -> String {
+    switch axis {
+    case .load: "\(amount) \(amount == "1" ? "write" : "writes") per round trip"
+    case .loss: amount + " loss"
+    case .proposer: amount
     }
   }
 

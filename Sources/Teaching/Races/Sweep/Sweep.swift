@@ -2,7 +2,7 @@ import Raft
 import Runs
 import Simulation
 
-/// Measures a client's mean wait on both tracks while one condition varies, with the trials and figures of `compare`.
+/// Measures a client's mean wait in each mode while one condition varies, with the trials and figures of `compare`.
 package struct Sweep: Sendable {
   package enum Axis: Hashable, Sendable, CaseIterable {
     case load, loss, proposer
@@ -19,7 +19,7 @@ package struct Sweep: Sendable {
 
   private static let loads: [UInt64] = [2, 10, 20, 50, 100]
   private static let losses: [Int] = [0, 10, 20, 50, 100]
-  /// The writes of one seed on each track: if they overlap, if messages are lost, and if only jitter matters.
+  /// The writes of one seed in each mode: if they overlap, if messages are lost, and if only jitter matters.
   private static let writeCounts: (overlapping: Int, lossy: Int, steady: Int) = (24, 16, 2)
   /// A condition gets one batch of seeds, and more while they disagree.
   private static let seedsPerBatch: Int = 8
@@ -55,8 +55,7 @@ package struct Sweep: Sendable {
     guard !isComplete else { return }
     var point = unfinished.take() ?? Point(condition: conditions[points.count])
     let trial = cluster.advancingSeed(by: point.seedCount)
-    point.classic.add(seed: measure(.classic, of: trial, under: point.condition))
-    point.fast.add(seed: measure(.fast, of: trial, under: point.condition))
+    for mode in cluster.modes { point.add(seed: measure(mode, of: trial, under: point.condition), in: mode) }
     let endsBatch = point.seedCount.isMultiple(of: Self.seedsPerBatch)
     let isFinished = endsBatch && (!point.dependsOnSeed || point.seedCount >= Self.seedCountMax)
     if isFinished { points.append(point) } else { unfinished = point }
@@ -69,24 +68,24 @@ package struct Sweep: Sendable {
   /// The mean time between two writes at a load, in microseconds.
   func spacing(atLoad writesPerHundredTrips: UInt64) -> UInt64 { 100 * cluster.settings.meanRoundTripMicroseconds / writesPerHundredTrips }
 
-  private func measure(_ track: CommitTrack, of cluster: SweepCluster, under condition: Condition) -> ProposalMeter {
+  private func measure(_ mode: ComparedMode, of cluster: SweepCluster, under condition: Condition) -> ProposalMeter {
     switch condition {
-    case .load(let load): measureOverlapping(track, of: cluster, spacing: spacing(atLoad: load))
-    case .loss(let permille): measureInTurn(track, of: cluster, at: cluster.followers, lossPermille: permille)
-    case .proposer(let node): measureInTurn(track, of: cluster, at: [node], lossPermille: cluster.lossPermille)
+    case .load(let load): measureOverlapping(mode, of: cluster, spacing: spacing(atLoad: load))
+    case .loss(let permille): measureInTurn(mode, of: cluster, at: cluster.followers, lossPermille: permille)
+    case .proposer(let node): measureInTurn(mode, of: cluster, at: [node], lossPermille: cluster.lossPermille)
     }
   }
 
-  private func measureInTurn(_ track: CommitTrack, of cluster: SweepCluster, at nodes: [NodeID], lossPermille: Int) -> ProposalMeter {
-    var lane = cluster.lane(track, lossPermille: lossPermille)
+  private func measureInTurn(_ mode: ComparedMode, of cluster: SweepCluster, at nodes: [NodeID], lossPermille: Int) -> ProposalMeter {
+    var lane = cluster.lane(mode, lossPermille: lossPermille)
     let count = lossPermille > 0 || cluster.hasImpairedLinks ? Self.writeCounts.lossy : Self.writeCounts.steady * nodes.count
     for number in 0..<count where lane.cluster.eventCount < Self.eventCountMax { lane.propose(at: [nodes[number % nodes.count]]) }
     return lane.meter
   }
 
-  /// The writes fall at independent times, as those of many unrelated clients do. Both tracks get the same ones.
-  private func measureOverlapping(_ track: CommitTrack, of cluster: SweepCluster, spacing: UInt64) -> ProposalMeter {
-    var lane = cluster.lane(track, lossPermille: cluster.lossPermille)
+  /// The writes fall at independent times, as those of many unrelated clients do. All modes get the same ones.
+  private func measureOverlapping(_ mode: ComparedMode, of cluster: SweepCluster, spacing: UInt64) -> ProposalMeter {
+    var lane = cluster.lane(mode, lossPermille: cluster.lossPermille)
     let randomness = lane.cluster.randomness
     let followers = cluster.followers
     let count = UInt64(Self.writeCounts.overlapping)

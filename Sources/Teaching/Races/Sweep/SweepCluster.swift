@@ -42,8 +42,13 @@ package struct SweepCluster: Sendable {
     return other
   }
 
-  func lane(_ track: CommitTrack, lossPermille: Int) -> Lane<Cluster> {
-    var lane = Lane<Cluster>(track == .fast ? settings : settings.withoutFastTrack, leader: leader, lossPermille: lossPermille)
+  package var modes: [ComparedMode] { ComparedMode.all(for: settings) }
+
+  func lane(_ mode: ComparedMode, lossPermille: Int) -> Lane<Cluster> {
+    var lane = Lane<Cluster>(mode.settings(from: settings), leader: leader, lossPermille: lossPermille)
+    if mode == .directOnly { lane.apply(.fastProposals(false)) }
+    // A proposer leaves the fast track alone until a heartbeat has told it that the leader moves losers.
+    lane.finishNextHeartbeat()
     for input in impairments { lane.apply(input) }
     return lane
   }

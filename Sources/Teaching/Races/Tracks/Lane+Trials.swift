@@ -7,7 +7,7 @@ extension Lane where Backend == Cluster {
   /// Creates a cluster and elects S1.
   init(ledByFirst settings: ClusterSettings, mode: TrackMode, lossPermille: Int) {
     self.init(settings, leader: 1, lossPermille: lossPermille)
-    if mode == .acks { apply(.fastProposals(false)) }
+    if mode == .acks || mode == .suspended { apply(.fastProposals(false)) }
   }
 
   /// Creates a cluster and elects a leader. No messages are lost during the election.

@@ -19,7 +19,7 @@ package struct SiteComparison: Sendable {
   }
 
   /// Eager append is left out, because a lone write takes as long with it as with the tuned settings.
-  package static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct, .recommended]
+  package static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct, .suspended, .recommended]
 
   package let network: SiteNetwork
   private var outcomes: [TrackMode: [Outcome]] = [:]

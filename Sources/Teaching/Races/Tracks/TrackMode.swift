@@ -16,9 +16,20 @@ package enum TrackMode: String, Hashable, Sendable {
   case direct
   /// The settings of `Config.recommended(id:)`.
   case recommended
+  /// The same with fast proposals suspended: direct commits alone.
+  case suspended
 
-  /// Classic Raft, the paper's rules and the recommended settings.
-  package static let main: [TrackMode] = [.classic, .fast, .recommended]
+  /// The modes that a report shows unless it is asked for more.
+  package static let main: [TrackMode] = [.classic, .fast, .suspended, .recommended]
+
+  /// The name in a report's text. JSON has the raw value.
+  package var name: String {
+    switch self {
+    case .fast: ComparedMode.paper.name
+    case .suspended: ComparedMode.directOnly.name
+    default: rawValue
+    }
+  }
 
   /// The modes in which the proposer learns of its commit from the leader.
   package static let indirect: [TrackMode] = [.classic, .fast, .eager, .tuned]
@@ -30,7 +41,7 @@ package enum TrackMode: String, Hashable, Sendable {
     case .classic, .fast: break
     case .eager: settings.options[.eager] = true
     case .tuned, .acks, .direct: settings.options = .tuned
-    case .recommended: settings.adoptRecommended()
+    case .recommended, .suspended: settings.adoptRecommended()
     }
     settings.options[.direct] = !Self.indirect.contains(self)
     settings.recordsDecisions = false

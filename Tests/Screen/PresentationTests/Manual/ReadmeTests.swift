@@ -56,7 +56,7 @@ import UserFiles
         #expect(driver.shows("S1 chooses"))
       case .race:
         driver.type("FpL")
-        #expect(driver.shows("The fast track wins"))
+        #expect(driver.shows("The recommended settings win"))
       case .recovery:
         driver.type("p")
         driver.press(.enter)

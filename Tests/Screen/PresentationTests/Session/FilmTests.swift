@@ -92,10 +92,11 @@ import Testing
         if let ruler = picture.split(separator: "\n").first(where: { $0.contains("│delay") }) {
           rulers.insert(Array(ruler.enumerated().filter { $0.element == "│" }.map(\.offset).prefix(4)))
         }
-        guard let lead = picture.firstMatch(of: /(fast track|fast lane|Classic Raft) leads: it (has answered|committed)/) else { continue }
+        guard let lead = picture.firstMatch(of: /(paper's rules|recommended settings|Classic Raft) (answer|commit)s? ‘/) else { continue }
         leadCount += 1
         let own = lead.1 == "Classic Raft" ? "classic" : "fast"
-        let isTrue = lead.2 == "committed" ? !picture.contains("\(own) 0/") : !picture.contains(try Regex(" \(own) +\\d+ ms so far"))
+        let bar = lead.1 == "Classic Raft" ? "classic Raft" : lead.1.replacing(" settings", with: "")
+        let isTrue = lead.2 == "commit" ? !picture.contains("\(own) 0/") : !picture.contains(try Regex(" \(bar) +\\d+ ms so far"))
         try #require(isTrue, "seed \(seed)\n\(picture)")
       }
       #expect(rulers.count == 1, "seed \(seed)")

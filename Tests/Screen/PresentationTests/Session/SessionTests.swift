@@ -175,14 +175,14 @@ import Testing
     let driver = try ScreenDriver()
     let digest = driver.application.run.stateDigest()
     driver.type("FpL")
-    #expect(driver.shows("The fast track wins by 10 ms"))
+    #expect(driver.shows("The recommended settings win"))
     driver.type("PLE")
     #expect(driver.shows("fell back"))
     driver.type("q")
     #expect(driver.application.run.stateDigest() == digest)
     // If nothing has been proposed yet, the comparison of the classic and fast tracks proposes a value first.
     driver.type("FL")
-    #expect(driver.shows(":propose 2 x") && driver.shows("The fast track wins by 10 ms"))
+    #expect(driver.shows(":propose 2 x") && driver.shows("The recommended settings win"))
   }
 
   @Test("y gives a token that restores the state, :explain defines words and rules, and :export writes files")

@@ -11,7 +11,7 @@ import Testing
     ("2p\n}:hold S3>S1 FastVote\n:drop S4>S1 FastVote\n}W", "Or run :deliver"),
     ("|\n2p\n}}}3t}}}}4p\n}}}}}}W", "‘x’ at S2 is waiting: S1 is a stale leader"),
     ("345x2p\n:wait 1000\n3X:settle\nF", "both lanes waited for a repair"),
-    (":cut 2-1\n2p\n}}}}}C}}}}}}F", "The fast track wins"),
+    (":cut 2-1\n2p\n}}}}}C}}}}}}F", "the recommended settings tie"),
     ("345x2p\n}}}3XLLL", "ms for a majority"),
     ("K24t}}u234t", "S2, S3 and S4 start an election"),
     (":add 6\n*", "The life of the change that makes S6 a voter"),

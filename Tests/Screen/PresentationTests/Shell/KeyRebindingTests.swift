@@ -31,13 +31,13 @@ import Testing
     driver.type("z")
     #expect(driver.shows(":propose 2 x"))
     driver.type("U")
-    #expect(driver.shows("The fast track wins by 10 ms"))
+    #expect(driver.shows("The recommended settings win"))
     #expect(driver.keyBar.contains("Z back  } next  w when it wins  Space play  z propose next  E view  l step  U finish"))
     driver.type("?")
     #expect(
       driver.shows("Help · a race") && driver.shows("z           Propose the next value") && driver.shows("d           Rerun the race"))
     driver.press(.escape)
-    #expect(driver.shows("The fast track wins by 10 ms"), "closing the help returns to the race")
+    #expect(driver.shows("The recommended settings win"), "closing the help returns to the race")
     driver.type("Z")
     #expect(driver.shows("Tab: Messages"))
   }

@@ -86,10 +86,10 @@ import Testing
     #expect(driver.shows("3 of 7"))
   }
 
-  @Test func aRaceGivesItsWinnersDelaysFirst() {
-    driver.type("FlLn")
-    #expect(driver.shows("Classic Raft wins"))
-    #expect(driver.shows("Answered after 4 delays against 3"))
+  @Test func aRaceIsJudgedByTimeAndNotByDelays() {
+    driver.type("FlLnE")
+    #expect(driver.shows("classic Raft wins by"))
+    #expect(driver.picture(200, 60).contains(/fast .*answered 3.*\n.*classic .*answered 4/))
   }
 
   @Test func anElectionIsNotOfferedDuringOne() {

@@ -47,7 +47,8 @@ struct ExhibitPicture: Sendable {
     // A race replays its whole branch, and the audience has not seen the rest of this one.
     var past = run
     past.fork()
-    return RaceMode(settled: past, proposer: run.nodeIDs.first { $0 != run.leaderID } ?? 1, rules: rules)
+    // A slide keeps to its two lanes, unless it is the one that introduces the recommended settings.
+    return RaceMode(settled: past, proposer: run.nodeIDs.first { $0 != run.leaderID } ?? 1, rules: rules, comparesAllModes: rules != nil)
   }
 
   /// Nil unless the run has the fast track and a few requests, all of them writes.
@@ -77,7 +78,7 @@ struct ExhibitPicture: Sendable {
   var detail: String {
     switch content {
     case .results, .comparison: ""
-    case .race(let race): race.report.hasManyRows ? race.report.detail : ""
+    case .race(let race): race.report.hasManyRows ? race.report.detail : race.report.ranking?.credit ?? ""
     case .forecast(let forecast): forecast.answer(at: Self.positions(in: forecast)[0]).detail
     }
   }

@@ -25,13 +25,12 @@ struct LanePictures {
 
   static func lanes(of mode: RaceMode, latest: RaceRow?) -> [LanePictures] {
     let race = mode.race
-    var fastTitle = mode.script.options.commitsDirectly ? "Fast + direct" : "Fast track"
-    if race.fast.settings.options.isRecommended { fastTitle = "Recommended" }
+    func title(of mode: ComparedMode) -> StyledText { StyledText(mode.name.asSentence, mode.role, .bold) }
     return [
       LanePictures(
-        title: StyledText(fastTitle, .selfApproved, .bold), run: race.fast, start: latest?.fast.proposedByEvent ?? race.fast.cursor),
+        title: title(of: race.fastMode), run: race.fast, start: latest?.fast.proposedByEvent ?? race.fast.cursor),
       LanePictures(
-        title: StyledText("Classic Raft", .leaderApproved, .bold), run: race.classic,
+        title: title(of: .classic), run: race.classic,
         start: latest?.classic.proposedByEvent ?? race.classic.cursor),
     ]
   }

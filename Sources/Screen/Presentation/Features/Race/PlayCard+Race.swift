@@ -11,7 +11,5 @@ extension PlayCard {
     return actions + timeButtons(isPlaying: isPlaying)
   }
 
-  static func sweepButtons(otherSettings: String) -> [Button] {
-    [Button(.nextChart, "Next chart"), Button(.otherSettings, "Use " + otherSettings), Button(.leaveRace, "Back to the race")]
-  }
+  static var sweepButtons: [Button] { [Button(.nextChart, "Next chart"), Button(.leaveRace, "Back to the race")] }
 }

@@ -20,6 +20,7 @@ struct RaceDrawing {
   private static let sizeMin = Size(width: 40, height: 12)
   /// The least height that leaves room for a banner in presenter mode.
   private static let heightForBanner: Int = 21
+  private static let headlineHeight: Int = 2
   /// The columns of the status line that the program's name and the gaps take.
   private static let statusMargin: Int = 22
 
@@ -36,19 +37,30 @@ struct RaceDrawing {
     RaceOptionsLine(mode, proposer: ui.selectedNode).draw(in: free.takeTop(1), on: &canvas)
     if mode.sweeps != nil { return drawRace(in: free) }
     let headline = report.banner
-    let detail = report.rows.isEmpty && canvas.showsKeyHints ? invitation : report.detail
+    let opening = headline.text + (headline.text.last == "?" ? " " : ". ")
+    let details = report.rows.isEmpty && canvas.showsKeyHints ? [invitation] : report.details
     if ui.viewer.prefersLargePictures && free.height >= Self.heightForBanner {
-      // The lanes' titles give the delays of a single request.
-      let needsDetail = report.rows.isEmpty || report.hasManyRows
-      let text = needsDetail ? headline.text + (headline.text.last == "?" ? " " : ". ") + detail : headline.text
+      let shown = report.rows.isEmpty || report.hasManyRows ? details : Array(details.prefix(1))
+      let text = shown.isEmpty ? headline.text : opening + shown.joined(separator: " ")
       Banner(text: text, role: headline.role).draw(in: free.takeTop(3), on: &canvas)
     } else {
-      let lead = StyledText(headline.text + (headline.text.last == "?" ? " " : ". "), headline.role, .bold)
-      let lines: [StyledText] = glyphs.show(lead + StyledText(detail)).wrapped(toColumns: free.width - 2)
-      let room: Rect = free.takeBottom(max(lines.count, 2))
+      let lines = lines(of: StyledText(opening, headline.role, .bold), with: details, width: free.width - 2)
+      let room: Rect = free.takeBottom(max(lines.count, Self.headlineHeight))
       for (row, line) in lines.enumerated() { canvas.write(line, row: row, column: 1, in: room) }
     }
     drawRace(in: free)
+  }
+
+  /// The details after the first must not take rows from the lanes.
+  private func lines(of lead: StyledText, with details: [String], width: Int) -> [StyledText] {
+    func lines(detailCount: Int) -> [StyledText] {
+      let parts = [lead, StyledText(details.prefix(detailCount).joined(separator: " "))].map { glyphs.show($0) }
+      let flowing = (parts[0] + parts[1]).wrapped(toColumns: width)
+      return flowing.count > 1 && parts.allSatisfy { $0.columns <= width } ? parts : flowing
+    }
+    var count = details.count
+    while count > 1 && !report.hasManyRows && lines(detailCount: count).count > Self.headlineHeight { count -= 1 }
+    return lines(detailCount: count)
   }
 
   /// Leaves the words and the buttons to the web page.
@@ -71,7 +83,7 @@ struct RaceDrawing {
   mutating func drawRace(in area: Rect) {
     if let sweeps = mode.sweeps { return RaceSweepDrawing(sweeps, glyphs: canvas.glyphs).draw(in: area, on: &canvas) }
     let layout = RaceLayout(in: area, nodeCount: mode.race.fast.nodeIDs.count, prefersLogs: mode.prefersLogs, resultsHeight: resultsHeight)
-    drawBoards(in: layout.boards, bars: layout.results.isEmpty ? laneBars : [])
+    drawBoards(in: layout.boards, hasBars: layout.results.isEmpty)
     drawLogs(in: layout.logs)
     if !layout.results.isEmpty { drawResults(in: layout.results) }
   }
@@ -82,29 +94,11 @@ struct RaceDrawing {
     return ui.paintsVectors ? RaceLayout.resultsHeightMin : nil
   }
 
-  /// The wait of the latest request in each lane. Before the first, the bars keep their place.
-  private var laneBars: [RaceBar] {
-    let row = report.shownRow
-    return [CommitTrack.fast, .classic].map { track in
-      let result = row.flatMap { mode.race.result(of: $0, on: track) }
-      let progress = track == .fast ? row?.fastProgress : row?.classicProgress
-      let traffic = track == .fast ? mode.race.traffic.fast : mode.race.traffic.classic
-      var microseconds = progress?.microseconds ?? 0
-      var parts: [String] = []
-      if let row, let result {
-        if !result.isAnswered && result.outcome != .lost { microseconds += timeSinceEvent }
-        parts = [result.outcome == .lost ? "lost" : row.precision.text(microseconds) + (result.isAnswered ? "" : " so far")]
-        parts.append(counted(traffic.messageCount, "message") + (report.rows.count > 1 ? " in all" : ""))
-      }
-      return RaceBar(
-        name: track == .fast ? "fast" : "classic", role: track.laneRole, delayCount: result?.delayCount ?? 0,
-        microseconds: mode.unit == .time ? microseconds : nil, text: parts.joined(separator: ", "))
-    }
-  }
+  private var bars: RaceBars { RaceBars(mode: mode, timeSinceEvent: timeSinceEvent) }
 
   private var lanes: [LanePictures] { LanePictures.lanes(of: mode, latest: report.shownRow) }
 
-  private mutating func drawBoards(in rect: Rect, bars: [RaceBar] = []) {
+  private mutating func drawBoards(in rect: Rect, hasBars: Bool = false) {
     guard !rect.isEmpty else { return }
     let timedLanes = zip(lanes, [CommitTrack.fast, .classic]).map { lane, track in
       var board = lane.board
@@ -112,8 +106,8 @@ struct RaceDrawing {
       return board
     }
     var boards = RaceBoards(timedLanes, selectedNode: markedNode)
-    boards.finish = mode.finish.map { (delayCount: $0.delayCount, microseconds: $0.microseconds) }
-    boards.bars = bars
+    boards.finish = mode.finish.map { (delayCount: $0.delayCount, amount: bars.scaleMin) }
+    if hasBars { boards.bars = bars.bars }
     if report.hasManyRows { boards.soleProposer = report.shownRow?.request.client }
     canvas.paint { boards.draw(in: rect, on: &$0) }
   }
@@ -155,11 +149,14 @@ struct RaceDrawing {
 
   /// Many proposals are summed up first, and get bars of their own only if there is room left.
   private mutating func drawResults(in frame: Rect) {
-    guard report.hasManyRows, let comparison = report.comparison, !comparison.fastWaits.isEmpty else {
+    guard report.hasManyRows, let comparison = report.comparison, let ranking = comparison.ranking else {
       return drawBars(in: frame, notes: [messagesText])
     }
-    let waits = TrackWaitsDrawing(fast: comparison.fastWaits, classic: comparison.classicWaits)
-    let title = "Waits of the same \(comparison.fastWaits.count) requests"
+    let waits = TrackWaitsDrawing(
+      mode.race.modes.filter { $0 != .directOnly }.map {
+        TrackWaitsDrawing.Track(name: $0.name, role: $0.role, waits: comparison.waits(in: $0))
+      })
+    let title = "Waits of the same \(ranking.requestCount) requests"
     if ui.paintsVectors { return canvas.place(waits.scene(title: title, remark: messagesText), in: frame) }
     canvas.divider([StyledText(title, .title, .bold), StyledText(messagesText, .dim)], in: frame)
     let room = frame.rows(1).inset(columns: 1, rows: 0)

@@ -34,7 +34,7 @@ extension RaceMode: HostedMode {
   /// What the buttons of the web page's stage do in a race.
   private static let buttonActions: [PlayAction: Action] = [
     .propose: .propose, .collide: .contend, .crashLeader: .killLeader, .network: .nextNetwork, .sweep: .sweep, .nextChart: .nextPane,
-    .otherSettings: .recommended, .leaveRace: .leave, .back: .previousWave, .next: .nextWave, .play: .playPause,
+    .leaveRace: .leave, .back: .previousWave, .next: .nextWave, .play: .playPause,
   ]
 
   func actions(for button: PlayAction) -> [ScreenAction]? { Self.buttonActions[button].map { [.interrupt, .inCover($0)] } ?? [] }

@@ -16,7 +16,7 @@ struct RaceMode: Sendable {
     KeyHintSpec(.previousPane, label: "previous chart", help: "Show the previous chart.", place: .help),
   ]
   /// The keys of a race that also work in its sweep.
-  private static let sharedActions: [Action] = [.recommended, .nextNetwork, .loseMore, .eagerAppend, .directCommits, .export, .help]
+  private static let sharedActions: [Action] = [.nextNetwork, .loseMore, .export, .help]
   private static let sweepKeyHints: [KeyHintSpec] =
     [KeyHintSpec(.leave, label: "back", help: "Return to the race.")] + chartKeyHints + [
       KeyHintSpec(.nextWave, .previousWave, label: "charts", help: "Show the next or the previous chart.", place: .help),
@@ -25,7 +25,7 @@ struct RaceMode: Sendable {
   private static let raceKeyHints: [KeyHintSpec] = [
     KeyHintSpec(.leave, label: "back", help: "Leave the race and return to your run, which is unchanged."),
     KeyHintSpec(.nextWave, label: "next", help: "Play one message delay in both clusters."),
-    KeyHintSpec(.sweep, label: "when it wins", help: "Chart both tracks' mean wait by load, by message loss and by proposer."),
+    KeyHintSpec(.sweep, label: "when it wins", help: "Chart each mode's mean wait by load, by message loss and by proposer."),
     KeyHintSpec(.previousWave, label: "previous delay", help: "Go back one message delay.", place: .help),
     KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
@@ -115,9 +115,11 @@ struct RaceMode: Sendable {
 
   /// Creates a race and runs it to the end.
   ///
-  /// - Parameter proposer: The node that proposes if the run has no proposal.
-  init(settled run: Run, proposer: NodeID, rules: RaceOptions.Rules? = nil) {
-    var script = RepeatableRace(finishing: run, proposer: proposer)
+  /// - Parameters:
+  ///   - proposer: The node that proposes if the run has no proposal.
+  ///   - comparesAllModes: If false, the race is about its two lanes alone.
+  init(settled run: Run, proposer: NodeID, rules: RaceOptions.Rules? = nil, comparesAllModes: Bool = true) {
+    var script = RepeatableRace(finishing: run, proposer: proposer, comparesAllModes: comparesAllModes)
     if rules != nil { script.adopt(rules) }
     while script.backlog > 0 { script.work() }
     self.script = script
@@ -169,7 +171,7 @@ struct RaceMode: Sendable {
     } else if finish?.proposalCount != race.proposalCount {
       finish = RaceFinish(script)
     }
-    report = RaceReport(script, unit: unit, finish: finish)
+    report = RaceReport(script, finish: finish)
   }
   /// Returns whether an event was due.
   private mutating func play(milliseconds: Int, in session: inout Session) -> Bool {
@@ -219,7 +221,7 @@ struct RaceMode: Sendable {
     case .export:
       sweeps?.complete()
       return [.open(PromptOverlay(.command, text: "export svg race sweep.svg"))]
-    case .recommended, .nextNetwork, .loseMore, .eagerAppend, .directCommits:
+    case .nextNetwork, .loseMore:
       _ = handleInRace(press, in: &session)
       sweeps = RaceSweeps(script, axis: current.shown.axis)
     default: return [.inform("\(KeyName.text(press.key)) does nothing here; \(session.keys.name(of: .leave)) returns to the race")]
@@ -378,8 +380,8 @@ struct RaceMode: Sendable {
 
 extension RepeatableRace {
   /// A race that has begun the jump to its end.
-  init(finishing run: Run, proposer: NodeID) {
-    self.init(replaying: run)
+  init(finishing run: Run, proposer: NodeID, comparesAllModes: Bool = true) {
+    self.init(replaying: run, comparesAllModes: comparesAllModes)
     if isEmpty { try? perform(.propose(.id(proposer), run.suggestedValue)) }
     jumpToEnd()
   }

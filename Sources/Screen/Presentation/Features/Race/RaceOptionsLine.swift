@@ -33,10 +33,11 @@ struct RaceOptionsLine {
       Item(actions: [.eagerAppend], labels: ["eager append: ", "eager: ", "eager: "], value: isEager ? "on" : "off"),
       Item(actions: [.directCommits], labels: ["direct commits: ", "direct: ", "direct: "], value: options.commitsDirectly ? "on" : "off"),
     ]
-    let isRecommended = mode.race.fast.settings.options.isRecommended
-    let isPaper = mode.race.fast.settings.options.filter { $0.needsFastTrack } == []
-    let rules = Item(actions: [.recommended], labels: ["mode: ", "mode: ", ""], value: isRecommended ? "recommended" : "Fast Raft")
-    self.items = items + (isRecommended || isPaper ? [rules] : protocolItems)
+    let own = mode.race.fastMode
+    let rules = Item(actions: [.recommended], labels: ["upper lane: ", "lane: ", ""], value: own.name)
+    // The charts have every mode.
+    if mode.sweeps == nil { items += own == .custom ? protocolItems : [rules] }
+    self.items = items
   }
 
   func draw(in rect: Rect, on canvas: inout Canvas) {

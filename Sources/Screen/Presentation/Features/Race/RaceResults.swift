@@ -35,7 +35,7 @@ struct RaceResults {
 
   private func verdict(on row: RaceRow) -> StyledText {
     if let lead = RaceLead(row, unit: mode.unit) {
-      return StyledText(lead.text, lead.track.map { Style($0.laneRole, .bold) } ?? Style(.dim))
+      return StyledText(lead.text, lead.track.map { Style(($0 == .fast ? row.fastMode : .classic).role, .bold) } ?? Style(.dim))
     }
     if row.fastProgress.isLost != row.classicProgress.isLost {
       return StyledText("only the \(row.fastProgress.isLost ? "fast" : "classic") lane lost it", .dim)
@@ -71,17 +71,13 @@ extension RepeatableRace {
   }
 }
 
-extension CommitTrack {
-  var laneRole: StyleRole { self == .fast ? .selfApproved : .leaderApproved }
-}
-
 extension RaceReport {
   var banner: Banner {
     switch tone {
     case .neutral: Banner(text: headline, role: .text)
     case .waiting: Banner(text: headline, role: .candidate)
     case .elected: Banner(text: headline, role: .leader)
-    case .leads(let track), .won(let track): Banner(text: headline, role: track.laneRole)
+    case .leads(let mode), .won(let mode): Banner(text: headline, role: mode.role)
     }
   }
 }

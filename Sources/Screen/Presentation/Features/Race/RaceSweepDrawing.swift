@@ -6,19 +6,18 @@ import Simulation
 import TerminalUI
 import TextFormats
 
-/// Lays out a sweep: its chart, and a sentence that says where the fast track stops winning.
+/// Lays out a sweep: its chart, and the sentences that say where each mechanism pays.
 struct RaceSweepDrawing {
   private let sweep: Sweep
-  private let rules: RaceOptions.Rules?
-  private let otherRules: RaceOptions.Rules?
   private let glyphs: GlyphSet
 
   private static let question: String = "When does the fast track win?"
+  private static let legend: String = "direct only: the recommended settings without the fast track"
+  /// The lines that the conclusion usually takes.
+  private static let conclusionHeight: Int = 4
 
   init(_ sweeps: RaceSweeps, glyphs: GlyphSet) {
     sweep = sweeps.shown
-    rules = sweeps.rules
-    otherRules = sweeps.otherRules
     self.glyphs = glyphs
   }
 
@@ -33,13 +32,15 @@ struct RaceSweepDrawing {
   func draw(in frame: Rect, on canvas: inout Canvas) {
     let title = StyledText(Self.question + " ", .title, .bold) + StyledText(sweep.measureText, .title)
     var room = Panel(title).draw(in: frame, glyphs: glyphs, on: &canvas.buffer)
-    canvas.writeLegend([StyledText(settingsText, .dim)], below: frame)
+    canvas.writeLegend([StyledText(Self.legend, .dim)], below: frame)
     let sentences = conclusion.flatMap { glyphs.show($0).wrapped(toColumns: room.width) }
     // The chart keeps its place when the conclusion appears.
-    let below = room.takeBottom(max(sentences.count, 3))
+    let below = room.takeBottom(max(sentences.count, Self.conclusionHeight))
     for (row, line) in sentences.enumerated() { canvas.write(line, row: row, in: below) }
-    canvas.buffer.write(StyledText(sweep.spreadText, .dim), row: 0, aligned: .right, in: room)
-    canvas.write(StyledText(sweep.axisTitle, .dim), row: 0, in: room.takeTop(1))
+    let heading = room.takeTop(1)
+    let chart = chart
+    if chart.stacksBars(in: room.size) { canvas.buffer.write(StyledText(sweep.spreadText, .dim), row: 0, aligned: .right, in: heading) }
+    canvas.write(StyledText(sweep.axisTitle, .dim), row: 0, in: heading)
     for (row, line) in chart.lines(in: room.size).enumerated() { canvas.write(line, row: row, in: room) }
   }
 
@@ -49,14 +50,8 @@ struct RaceSweepDrawing {
     canvas.place(chart.scene(title: title, key: "\(clusterText) \(sweep.spreadText)"), in: rect)
     let sentences = conclusion.map { $0.plain }
     var card = PlayCard(lead: sentences.first ?? Self.question, detail: sentences.dropFirst().joined(separator: " "))
-    card.buttons = PlayCard.sweepButtons(otherSettings: otherRules?.phrase ?? "your settings")
+    card.buttons = PlayCard.sweepButtons
     canvas.hosted.play = card
-  }
-
-  private var settingsText: String {
-    let owner = rules?.phrase ?? "your run's settings"
-    let yields = sweep.cluster.settings.yieldsUnderContention
-    return "\(owner): proposers \(yields ? "leave" : "stay on") the fast track when they collide"
   }
 
   private var conclusion: [StyledText] {
@@ -67,13 +62,15 @@ struct RaceSweepDrawing {
 
   private var chart: SweepChart {
     var rows = sweep.conditions.map { sweep.label(of: $0) }.map { SweepChart.Row(name: $0.name, remark: $0.remark) }
-    for (position, point) in sweep.points.enumerated() {
-      rows[position].bars = [(false, point.classic), (true, point.fast)].map { isFast, figures in
-        SweepChart.Bar(isFast: isFast, mean: figures.meanMicroseconds, seedMeans: figures.seedMeans.compactMap { $0 })
-      }
-      let role: StyleRole = point.winner.map { $0 == .fast ? .success : .warning } ?? .dim
-      rows[position].difference = StyledText(point.differenceText, role)
-    }
-    return SweepChart(rows, glyphs: glyphs)
+    let modes = sweep.cluster.modes
+    for (position, point) in sweep.points.enumerated() { rows[position].bars = modes.map { Self.bar(of: $0, at: point) } }
+    return SweepChart(rows, modes: modes.map { SweepChart.Mode(name: $0.name, role: $0.role) }, glyphs: glyphs)
+  }
+
+  private static func bar(of mode: ComparedMode, at point: Sweep.Point) -> SweepChart.Bar {
+    let contest = point.contest(mode)
+    let role: StyleRole = contest.result.map { $0 == .won ? .success : .warning } ?? .dim
+    let difference = mode == .classic ? StyledText() : StyledText(contest.differenceText, role)
+    return SweepChart.Bar(mean: point[mode].meanMicroseconds, seedMeans: point[mode].seedMeans.compactMap { $0 }, difference: difference)
   }
 }

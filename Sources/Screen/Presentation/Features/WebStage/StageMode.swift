@@ -71,7 +71,7 @@ struct StageMode: ScreenMode {
     case .stageRecovery: crashWithValueUnderWay(in: run, selected: selected)
     case .useFastTrack: run.cluster.fastProposalsOn ? [] : [.main(.fastSwitch)]
     case .useClassicTrack: run.cluster.fastProposalsOn ? [.main(.fastSwitch)] : []
-    case .begin, .forecast, .network, .sweep, .nextChart, .otherSettings, .leaveRace, .undo, .startOver, .leaveTalk: []
+    case .begin, .forecast, .network, .sweep, .nextChart, .leaveRace, .undo, .startOver, .leaveTalk: []
     }
   }
 

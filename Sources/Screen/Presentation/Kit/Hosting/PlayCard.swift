@@ -38,7 +38,7 @@ package enum PlayAction: String, Hashable, Sendable {
   case back, next, play, undo, startOver
   /// Goes from the end of a talk to free play.
   case leaveTalk
-  case network, sweep, nextChart, otherSettings, leaveRace
+  case network, sweep, nextChart, leaveRace
 }
 
 extension PlayCard {

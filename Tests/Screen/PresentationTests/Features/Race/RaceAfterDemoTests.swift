@@ -28,7 +28,9 @@ import Testing
     for key in ["F", "r", "r"] {
       driver.type(key)
       expectNoComplaint(driver, key)
-      #expect(driver.shows("the fast track wins") && !driver.shows("slower"))
+      #expect(
+        driver.picture(160, 60).contains(
+          /the recommended settings (win|and your settings tie)|your settings and the recommended settings tie/) && !driver.shows("slower"))
     }
   }
 

@@ -19,7 +19,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     driver.type("FPLE")
     for isRecommended in [startsRecommended, !startsRecommended, startsRecommended] {
-      #expect(driver.shows(isRecommended ? "mode: recommended" : "mode: Fast Raft"))
+      #expect(driver.shows(isRecommended ? "lane: recommended" : "lane: paper's rules"))
       #expect(driver.picture(200, 60).contains(isRecommended ? " moved " : " retried "))
       driver.type("r")
     }
@@ -54,6 +54,6 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     #expect(["Ash", "Bay 2", "Cay"].allSatisfy(driver.shows))
     driver.type("FLE")
-    #expect(driver.picture(80, 24).contains(/classic.*1\.20 ms/) && driver.shows("from Bay 2: FAST by 0.60 ms"))
+    #expect(driver.picture(80, 24).contains(/classic.*1\.20 ms/) && driver.shows("from Bay 2: your settings win by 0.60 ms"))
   }
 }

@@ -12,7 +12,9 @@ import Testing
     let driver = try ScreenDriver()
     driver.type(keys)
     let picture = driver.picture(100, 30)
-    for text in ["CLASSIC by 216 ms", "FAST by \(margin)", "it lost index 2", "classic Raft wins: mean"] {
+    for text in [
+      "classic Raft wins by 216 ms", "the paper's rules win by \(margin)", "it lost index 2", "the recommended settings win: mean",
+    ] {
       #expect(picture.contains(text), "\(picture)")
     }
   }
@@ -24,7 +26,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: run))
     driver.type("FLLLLLLE")
     let picture = driver.picture(180, 50)
-    #expect(picture.contains(/CLASSIC by \d+ ms\n/) && picture.contains("it was proposed at the leader"), "\(picture)")
+    #expect(picture.contains(/classic Raft wins by \d+ ms\n/) && picture.contains("it was proposed at the leader"), "\(picture)")
   }
 
   @Test("A side of a partition counts only its voters") func learnerSide() throws {

@@ -211,6 +211,6 @@ import Testing
     let driver = try ScreenDriver()
     driver.type("F ")
     _ = playToEnd(driver)
-    #expect(driver.shows("both clusters are idle") && driver.shows("The fast track wins"))
+    #expect(driver.shows("both clusters are idle") && driver.shows("The recommended settings win"))
   }
 }

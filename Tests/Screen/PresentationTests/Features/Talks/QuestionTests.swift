@@ -65,10 +65,11 @@ import UserFiles
     driver.command("load 50")
     #expect(picture.contains(/FAST +\d+ +\d+% +3\d ms/))
     #expect(picture.contains(/at leader +\d+ +\d+% +2\d ms/))
-    let comparison = try #require(driver.words().firstMatch(of: /Over 50 requests, .*? ms\./))
+    let comparison = try #require(
+      driver.words().firstMatch(of: /Mean of 50 waits: recommended (\d+ ms), paper's rules \d+ ms, classic (\d+ ms)/))
     #expect(picture.contains(/fast keeps up +\d+ +3\d ms/))
     driver.type("F")
-    #expect(driver.words().contains(comparison.0))
+    #expect(driver.words().contains("win: mean \(comparison.1) against \(comparison.2) in classic Raft"))
     #expect(driver.picture(120, 36).contains(/delay 1 .*delay 4/))
     #expect(driver.picture(120, 36).ranges(of: "answers").count == 2)
   }
@@ -81,7 +82,7 @@ import UserFiles
     #expect(picture.contains(/Comparing the tracks: [1-9]\d* of 120/))
     driver.command("propose 2 late")
     driver.wait(5000)
-    #expect(picture.contains("Over 121 requests"))
+    #expect(picture.contains("Mean of 121 waits"))
     #expect(driver.application.wakeAfterMilliseconds == nil)
   }
 
@@ -141,7 +142,7 @@ import UserFiles
 
   @Test("A race opens with the run's result, and its far node is that result's proposer") func race() {
     driver.type("4p\n}}FE")
-    #expect(driver.shows("from S4: FAST by"))
+    #expect(driver.shows("from S4: the paper's rules win by"))
     driver.type("knn")
     #expect(picture.contains("S4 is far"))
     #expect(picture.contains(/x classic .* 15\d ms/))
@@ -151,7 +152,7 @@ import UserFiles
     driver.command("load 30 with crashes")
     driver.type("F")
     #expect(picture.contains("commits: fast 29/30, classic 22/30"))
-    #expect(driver.words().contains("Unanswered: fast 1, classic 8."))
+    #expect(driver.words().contains("Unanswered: classic Raft 8, paper's rules 1,"))
   }
 
   @Test("A race with a slow node comes to an end, although a heartbeat is always in flight") func raceWithSlowNode() {
@@ -165,11 +166,11 @@ import UserFiles
     #expect(picture.contains("w when it wins"))
     driver.type("w")
     driver.wait(100)
-    #expect(picture.contains("Classic Raft wins at"))
+    #expect(picture.contains("rules beat classic Raft up to"))
     let size = Size(width: 80, height: 24)
     let text = try #require(driver.application.picture(.svg, of: .race, size: size, glyphs: .unicode, theme: try Self.theme()))
     #expect(text.contains("classic"))
-    #expect(text.contains("less"))
+    #expect(text.contains("Direct commits alone save"))
     driver.type("q")
     #expect(picture.contains("Fast track or classic Raft?"))
   }
