@@ -1,3 +1,4 @@
+import Lessons
 import NcursesTerminal
 import Runs
 import TerminalUI
@@ -8,7 +9,7 @@ struct ActionGenerator {
   var random: SeededGenerator
   /// Keys that open a dialog or prompt. Each is followed by a few random keys to exercise it.
   private static let openers = [
-    "?", "c", "w", "W", "R", "&", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "q",
+    "?", "c", "w", "W", "R", "&", "B", "T", "M", "O", "I", "i", ":", "p", "P", "o", "/", "F", "y", "e", "v", "A", "m", "'", "\"",
   ]
   private static let named: [KeyEvent] = [
     .enter, .enter, .escape, .tab, .tab, .backTab, .backspace, .delete, .insert, .up, .down, .left, .right, .home, .end, .pageUp, .pageDown,
@@ -19,9 +20,10 @@ struct ActionGenerator {
 
   mutating func nextAction() -> MonkeyAction {
     switch random.number(1...100) {
-    case 1...3: .proposeMarked(stepsBack: random.one(of: [0, 0, 1, 5]))
-    case 4...5: .leave(keys: random.one(of: ["q", "qs\n", "qs\ns\n", ":q\n", ":quit\ns\n", ":save a\ny", ":save a\nyq", "Q"]))
-    case 6: random.once(in: 4) ? .deleteAutosaveFolder : .fillDisk(fileSizeMax: random.once(in: 2) ? nil : random.number(0...2000))
+    case 1...3: .proposeEarlier(stepsBack: random.one(of: [0, 0, 1, 5]))
+    case 4: .leave(keys: random.one(of: ["q", "q", "qy", ":q\n", ":save a\ny", ":save a\nyq", "Q"]))
+    case 5: random.once(in: 3) ? .kill : .command("lesson \(random.one(of: BuiltInLesson.course).name)")
+    case 6: random.once(in: 4) ? .deleteFolder : .fillDisk(fileSizeMax: random.once(in: 2) ? nil : random.number(0...2000))
     case 7...40: .press((1...random.number(1...4)).map { _ in key() })
     case 41...42: .disturbPrompt(opener: random.one(of: Array(":p/o")), (0...random.number(0...5)).map { _ in disturbance() })
     case 43: .propose(pasted: random.once(in: 4) ? String(repeating: "v", count: random.one(of: [65_536, 65_537])) : text())

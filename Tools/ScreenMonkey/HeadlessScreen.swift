@@ -1,3 +1,4 @@
+import Foundation
 import NcursesTerminal
 import Presentation
 import Runs
@@ -16,14 +17,14 @@ struct HeadlessScreen {
   /// Whether a click on the last line, which has the labelled buttons, is left out.
   private var avoidsFooter: Bool = false
   private let disk = MonkeyDisk()
-  /// The typed values that the user has not agreed to drop.
-  private var markedValues: [String] = []
-  private var markedCount: Int = 0
-  private var isAskedAboutLoss: Bool = false
+  private var witness = PlaceWitness()
   /// The first broken promise.
   private(set) var problem: String?
 
-  init(_ model: ClusterScreen) { self.model = model }
+  init(_ model: ClusterScreen) {
+    self.model = model
+    witness.watch(model)
+  }
 
   mutating func perform(_ action: MonkeyAction) {
     switch action {
@@ -37,14 +38,18 @@ struct HeadlessScreen {
       checkDecoder()
     case .disturbPrompt(let opener, let disturbances): disturbPrompt(openedBy: opener, with: disturbances)
     case .propose(let value): for key in [.character("p"), .paste(value), .enter] as [KeyEvent] { handle(key) }
-    case .proposeMarked(let stepsBack): proposeMarked(stepsBack: stepsBack)
+    case .proposeEarlier(let stepsBack):
+      closeEverything()
+      for _ in 0..<stepsBack { handle(.character("h")) }
+      perform(.command("propose 1 earlier"))
+    case .kill: startAgain()
     case .leave(let keys):
       closeEverything()
       for key in keys { handle(key == "\n" ? .enter : .character(key)) }
     case .fillDisk(let fileSizeMax): disk.fileSizeMax = fileSizeMax
-    case .deleteAutosaveFolder:
+    case .deleteFolder:
       disk.deleteFolder()
-      answerRequests()
+      writeCopies()
     case .command(let line):
       handle(.character(":"))
       for character in line { handle(.character(character)) }
@@ -96,35 +101,36 @@ struct HeadlessScreen {
     }
     eventCount += 1
     isDirty = true
-    // The help can answer the question below it.
-    if model.topOverlayName != "the help" { isAskedAboutLoss = model.topOverlayName == "the quit confirmation" }
-    let replacementCount = model.replacementCount
     model.handle(key)
-    // Opening a file takes more steps.
-    let isLeaving = model.effects.contains { effect in
-      if case .open = effect { return true }
-      return effect == .quit
-    }
-    let hasAgreed = isAskedAboutLoss && key != .character("Q") && (isLeaving || model.replacementCount != replacementCount)
-    if hasAgreed { markedValues = [] }
     answerRequests()
   }
 
   private mutating func answerRequests() {
+    witness.watch(model)
     for effect in model.takeEffects() { answer(effect) }
     if let path = model.takeDestination() {
       answers += 1
       if answers % 3 == 0 { model.askToReplace(destination: path) }
       if answers % 3 == 1 { model.refuseDestination(because: "\(path): cannot be written") }
     }
-    disk.apply(model.takeAutosaveUpdate())
-    model.report(autosaveProblem: disk.problem)
+    witness.watch(model)
+  }
+
+  /// The event loop does this soon after a change.
+  mutating func writeCopies(withCursor: Bool = false) {
+    disk.apply(model.takePlaceUpdates(withCursor: withCursor))
+    model.report(copyProblem: disk.problem)
+    witness.noteWriting()
   }
 
   private mutating func answer(_ effect: ScreenEffect) {
     answers += 1
     switch effect {
-    case .quit, .mouse, .saveProgress, .copy, .fault: break
+    case .quit:
+      writeCopies(withCursor: true)
+      if let problem = disk.problem { model.askToQuit(despite: problem) } else { startAgain() }
+    case .quitAnyway: startAgain()
+    case .mouse, .saveProgress, .copy, .fault: break
     case .theme(let name): if answers % 5 == 0 { model.report(problem: "no theme \(name)") } else { model.adopted(theme: name) }
     case .save(let path, let text):
       if model.isSavingRun { checkOpening(text) }
@@ -140,6 +146,10 @@ struct HeadlessScreen {
       _ = model.picture(format, of: part, size: size, glyphs: .unicode, theme: Theme(name: "plain"))
       model.report("saved \(path)")
     case .film(let request): model.export(request, size: size, glyphs: .unicode, theme: Theme(name: "plain"))
+    case .open(let path) where disk.offeredPaths.contains(path):
+      writeCopies()
+      disk.reopen(path, on: &model)
+      witness.noteReopening(of: model)
     case .open(let path):
       do { try model.load(scenario: answers % 2 == 0 ? "cluster nodes=3\ncampaign 1\nsettle\n" : "nonsense \u{1B}", from: path) } catch {
         model.report(problem: "\(error)")
@@ -148,7 +158,7 @@ struct HeadlessScreen {
   }
 
   private mutating func finishSaving(_ text: String, to path: String) {
-    if model.isSavingRun { disk.savedTexts.append(text) }
+    if model.isSavingRun { witness.noteSaving(of: model) }
     model.report("saved \(path)")
   }
 }
@@ -193,32 +203,29 @@ extension HeadlessScreen {
     handle(.escape)
   }
 
-  private mutating func proposeMarked(stepsBack: Int) {
-    closeEverything()
-    markedCount += 1
-    let value = "mark\(markedCount)z"
-    for _ in 0..<stepsBack { handle(.character("h")) }
-    let requestCount = model.simulatedRun?.requestCount
-    perform(.command("propose 1 \(value)"))
-    // What the user does in a lesson is not kept.
-    let isWork = !model.hasCard && model.simulatedRun?.requestCount != requestCount && !isInLesson
-    if isWork { markedValues.append(value) }
-  }
-
-  private var isInLesson: Bool { if case .lesson? = model.origin { true } else { false } }
-
-  /// Unless the user has been told that the autosave fails, every marked value must be in some file.
-  mutating func checkDisk() {
-    let autosaves = disk.autosaveTexts
-    if autosaves.contains(where: { !$0.hasSuffix("\n") }) { fail("an autosave file ends within a line") }
-    guard disk.problem == nil else { return }
-    let texts = autosaves + disk.savedTexts
-    for value in markedValues where !texts.contains(where: { $0.contains(value) }) { fail("\(value) is not on disk") }
+  /// Ends the program without writing anything more, and starts it again. Unless the user has been told that the copies fail, every changed
+  /// place must reopen as it was when they were last written. The new start then continues with the newest.
+  mutating func startAgain() {
+    let paths = disk.offeredPaths
+    var reopened: [PlaceWitness.Work] = []
+    for path in paths {
+      var screen = ClusterScreen(run: Run(settings: ClusterSettings()))
+      let text = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
+      guard screen.reopen(text, from: path), let run = screen.simulatedRun else { return fail("a copy does not open:\n\(text)") }
+      reopened.append(PlaceWitness.Work(run))
+    }
+    if disk.problem == nil && !witness.written.values.allSatisfy({ reopened.contains($0) }) { fail("a changed place has no copy") }
+    disk.startAgain()
+    witness = PlaceWitness()
+    model = ClusterScreen(run: Start(newCluster: ClusterSettings()).run)
+    model.earlierPlaces = paths.map { EarlierPlace(path: $0, label: "a copy", age: "") }
+    model.welcome()
+    witness.watch(model)
+    if !paths.isEmpty { handle(.enter) }
   }
 
   /// Saves the run, which ``answer(_:)`` then opens.
   mutating func checkSaving() {
-    for text in disk.autosaveTexts { checkOpening(text) }
     // A trace or a transcript has no run to save.
     guard model.simulatedRun != nil else { return }
     perform(.command("save monkey.fastraft"))

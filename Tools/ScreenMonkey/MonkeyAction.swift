@@ -11,13 +11,15 @@ enum MonkeyAction {
   case disturbPrompt(opener: Character, [MonkeyAction])
   /// Pastes a value into the prompt of `p`, and proposes it.
   case propose(pasted: String)
-  /// Goes back some events, and there proposes a value that must then stay on disk.
-  case proposeMarked(stepsBack: Int)
+  /// Goes back some events, and proposes a value there.
+  case proposeEarlier(stepsBack: Int)
   /// Closes what is open, and types keys that save or quit.
   case leave(keys: String)
   /// Lets files grow only to a size, or with nil to any size.
   case fillDisk(fileSizeMax: Int?)
-  case deleteAutosaveFolder
+  case deleteFolder
+  /// Ends the program as SIGKILL does, and starts it again.
+  case kill
   case resize(Size)
   case wait(milliseconds: Int)
   /// Renders a frame, which lays out the elements that later mouse clicks can hit.

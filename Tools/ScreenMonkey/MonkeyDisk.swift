@@ -2,39 +2,38 @@ import Foundation
 import Presentation
 import UserFiles
 
-/// Real autosave files in a folder of their own, which can fill up or disappear.
+/// Real copies of places in a folder of their own, which can fill up or disappear.
 final class MonkeyDisk {
   private let folder: URL = FileManager.default.temporaryDirectory.appending(path: "fastraft-monkey-\(UUID().uuidString)")
-  private var files: SessionFiles
+  private var files = PlaceFiles { _ in nil }
   /// The size at which a write to a file fails. Nil while there is room.
   var fileSizeMax: Int?
-  /// The runs that the user has saved.
-  var savedTexts: [String] = []
 
   init() {
-    let path = folder.path
-    files = SessionFiles { $0 == "XDG_STATE_HOME" ? path : nil }
+    startAgain()
     signal(SIGXFSZ, SIG_IGN)
   }
 
-  deinit {
-    files.keep(branches: [])
-    deleteFolder()
-  }
+  deinit { deleteFolder() }
+
+  private func environment(_ name: String) -> String? { name == "XDG_STATE_HOME" ? folder.path : nil }
 
   var problem: String? { files.problem }
 
-  var autosaveTexts: [String] {
-    let urls = (try? FileManager.default.contentsOfDirectory(at: folder.appending(path: "fastraft"), includingPropertiesForKeys: nil)) ?? []
-    return urls.compactMap { try? String(contentsOf: $0, encoding: .utf8) }.sorted()
-  }
+  /// What the next start would offer, the newest first.
+  var offeredPaths: [String] { PlaceFolder(environment: environment).entries().map { $0.path } }
+
+  /// Forgets all that the program had in memory.
+  func startAgain() { files = PlaceFiles(environment: environment) }
 
   func deleteFolder() { try? FileManager.default.removeItem(at: folder) }
 
-  func apply(_ update: AutosaveUpdate) {
-    if update.leavesEarlierFiles { files.startAfresh() }
-    files.keep(branches: update.branches)
-    for write in update.writes { files.add(write.text, toBranch: write.branch, isWhole: write.isWhole) }
+  func reopen(_ path: String, on screen: inout ClusterScreen) {
+    try? files.reopen(path) { screen.reopen($0, from: path) ? screen.placeIDs.last : nil }
+  }
+
+  func apply(_ updates: [PlaceUpdate]) {
+    for update in updates { files.set(update.text, ofPlace: update.id) }
     #if os(Linux)
       let resource = __rlimit_resource_t(RLIMIT_FSIZE.rawValue)
     #else

@@ -30,14 +30,15 @@ struct MonkeyRun {
       if chosen?.contains(number) == false { continue }
       if isVerbose { printUnbuffered("  \(number): \(action)") }
       headless.perform(action)
-      if number % 5 == 4 { headless.checkDisk() }
+      if number % 5 == 4 { headless.writeCopies() }
       if number % 50 == 49 { check(&headless) }
       if let problem = headless.problem { return (headless.eventCount, problem) }
     }
     headless.draw()
     check(&headless)
-    headless.checkDisk()
     headless.checkSaving()
+    headless.writeCopies()
+    headless.startAgain()
     return (headless.eventCount, headless.problem)
   }
 
@@ -65,7 +66,7 @@ struct MonkeyRun {
   /// Generates a scenario with one to nine nodes and random settings.
   private func randomScenario(_ random: inout SeededGenerator) -> String {
     var words = ["cluster nodes=\(random.number(1...9)) seed=\(random.number(0...999))"]
-    for word in ["classic", "prevote", "checkquorum", "volatile", "slow-disks", "leads-when-removed", "jitter=5000"]
+    for word in ["classic", "prevote", "checkquorum", "volatile", "slow-disks", "leads-when-removed", "jitter=5ms"]
     where random.once(in: 4) {
       words.append(word)
     }

@@ -6,8 +6,8 @@ const SAVE_MILLISECONDS = 300;
 const TRACE_BYTES_MAX = 1 << 20;
 
 /** Names the fields of Sources/Apps/WebScreen/Place.swift. */
-export function describePlace([kind, name, title, , , lessonStop, unsavedCount]) {
-  return { kind, name, title, pageNumber: lessonStop + 1, hasUnsaved: unsavedCount > 0 };
+export function describePlace([kind, name, title, , , lessonStop, hasWork]) {
+  return { kind, name, title, pageNumber: lessonStop + 1, hasUnsaved: hasWork > 0 };
 }
 
 const isState = (value) => Boolean(value) && typeof value.work === "string" && Array.isArray(value.place);

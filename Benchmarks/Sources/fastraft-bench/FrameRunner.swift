@@ -8,6 +8,9 @@ import UserFiles
 
 /// Runs scripted key presses in a pseudo-terminal and measures the cost of each one.
 enum FrameRunner {
+  /// A key that is held down repeats so often between two copies of the place.
+  private static let keysPerCopy: Int = 15
+
   /// Returns one result per run and script. Every script starts at the end of the run. The runs take turns, so that a slow period of the
   /// machine affects them alike.
   static func play(_ scripts: [FrameScript], on runs: [Run], size: Size) throws -> [[FrameResult]] {
@@ -23,12 +26,14 @@ enum FrameRunner {
     // The scripts share one copy-on-write `Run`, so adding the first event copies the whole run. The real program doesn't pay this cost, so
     // trigger the copy before measuring.
     application.handle(.character("."))
+    _ = application.takePlaceUpdates()
     terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
     _ = device.takeByteCount()
     var result = FrameResult(name: script.name)
-    for key in script.keys {
+    for (count, key) in script.keys.enumerated() {
       let start = (clock: ContinuousClock.now, processor: Meter.threadNanoseconds)
       application.handle(key)
+      if application.hasPlaceUpdates && count.isMultiple(of: keysPerCopy) { _ = application.takePlaceUpdates() }
       let handled = Meter.threadNanoseconds
       terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs))
       let end = Meter.threadNanoseconds

@@ -15,7 +15,8 @@ struct LoadingBenchmark: ParsableCommand {
     discussion: """
       Growth is the time per line relative to the usual size, so 1.0 is linear. It also times the load command, from the key to the last \
       frame, and the three charts of a race's sweep. The limits: 1 s for 1,000 requests, 12 times that for 10,000, and 2 s for the sweep. \
-      Pasting and typing 100 KB may take 20 times as long as 10 KB.
+      Pasting and typing 100 KB may take 20 times as long as 10 KB. A lecture of 200 slides must open in 1 s. At 100,000 events and 300 branches, the \
+      first copy of a place may take 500 ms to encode, and a later one 8 ms.
       """)
 
   private static let size = Size(width: 80, height: 24)
@@ -28,7 +29,7 @@ struct LoadingBenchmark: ParsableCommand {
       _ = try LessonPlayback(try Lesson.parse($0, file: "lesson"), file: "lesson", checksProse: true)
     }
     print("peak memory: \(Self.peakMebibytes) MiB")
-    let holds = [measureLoad(""), measureLoad(" with crashes"), measureSweep(), measureLongText()]
+    let holds = [measureLoad(""), measureLoad(" with crashes"), measureSweep(), measureLongText(), measureCopies(), try measureLecture()]
     if holds.contains(false) { throw ExitCode(1) }
   }
 
@@ -51,6 +52,42 @@ struct LoadingBenchmark: ParsableCommand {
       }
     }
     return verdict("the sweep by load, loss and proposer", time, 2000, "ms")
+  }
+
+  private func measureCopies() -> Bool {
+    var run = Start(newCluster: ClusterSettings()).run
+    _ = try? run.perform(line: "play 100000")
+    for _ in 0..<300 {
+      run.seek(to: run.cursor - 2)
+      run.fork()
+      for _ in 0..<3 { run.stepForward() }
+    }
+    var screen = ClusterScreen(run: run)
+    screen.handle(.character("."))
+    let first = Self.bestMilliseconds {
+      var copy = screen
+      _ = copy.takePlaceUpdates()
+    }
+    _ = screen.takePlaceUpdates()
+    let later = Self.bestMilliseconds { _ = screen.takePlaceUpdates(withCursor: true) }
+    let holds = [verdict("the first copy of a long run", first, 500, "ms"), verdict("a later copy", later, 8, "ms")]
+    return !holds.contains(false)
+  }
+
+  private func measureLecture() throws -> Bool {
+    let slides = (0..<25).map { "propose 2 v\($0)\ncaption Sent\nsettle\ncaption Committed\n" }
+    let scenario = try Scenario.parse("campaign 1\nsettle\n" + slides.joined(), file: "talk")
+    let time = Self.bestMilliseconds {
+      let items = (0..<4).map { _ in
+        let start = Start(scenario: scenario, file: "talk")
+        var item = ClusterScreen(run: start.run)
+        item.adopt(start.script)
+        return item
+      }
+      var lecture = ClusterScreen(lecture: items)
+      _ = lecture.frame(size: Self.size, glyphs: .unicode)
+    }
+    return verdict("opening a lecture of 200 slides", time, 1000, "ms")
   }
 
   /// Linear growth gives a ratio of 10, and quadratic growth 100.
@@ -83,7 +120,7 @@ struct LoadingBenchmark: ParsableCommand {
       _ = screen.elapse(milliseconds: 1)
       _ = screen.frame(size: size, glyphs: .unicode)
     } while screen.wakeAfterMilliseconds != nil && screen.cursor == start
-    _ = screen.takeAutosaveUpdate()
+    _ = screen.takePlaceUpdates()
   }
 
   /// The CPU time of the fastest of three calls.

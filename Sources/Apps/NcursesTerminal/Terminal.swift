@@ -66,10 +66,9 @@ package final class Terminal {
     return signalPipe
   }
 
-  /// tmux may also call itself `screen`.
+  /// `TERM` does not tell: tmux may also call itself `screen`, and screen can be told to use any name.
   package static func isGNUScreen(environment: (String) -> String?) -> Bool {
-    let type = environment("TERM") ?? ""
-    return type.hasPrefix("screen.") || (type.hasPrefix("screen") && environment("STY") != nil)
+    environment("STY") != nil || environment("TERM")?.hasPrefix("screen.") == true
   }
 
   package var size: Size { Self.screenSize() }
@@ -158,10 +157,7 @@ package final class Terminal {
         announcedBackground = background
         return .background(background)
       }
-      let timeout = input.timeoutMilliseconds
-      // A caller that works between waits of a millisecond would otherwise need many turns to notice a lone Escape.
-      let shortWaitMax = 25
-      let limit = timeout ?? .max <= shortWaitMax ? timeout : [timeoutMilliseconds, timeout].compactMap { $0 }.min()
+      let limit = [timeoutMilliseconds, input.remainingMilliseconds].compactMap { $0 }.min()
       switch terminal_wait(signalPipe, Int32(clamping: limit ?? -1)) {
       case terminal_wait_input: continue
       case terminal_wait_closed: return .ended(.hangup)
@@ -171,9 +167,7 @@ package final class Terminal {
         // A stopped process gets no SIGWINCH, so the size may have changed unnoticed.
         _ = terminal_follow_size()
       default:
-        // The caller's timeout may be shorter than the time that the decoder waits for the rest of an escape sequence, so add up the idle
-        // time across calls.
-        if input.advanceIdleTime(milliseconds: limit ?? 0) { continue }
+        if input.endSequenceIfOverdue() { continue }
         return .timeout
       }
     }

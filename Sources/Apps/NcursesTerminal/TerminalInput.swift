@@ -6,8 +6,8 @@ import TerminalUI
 struct TerminalInput {
   private var decoder: InputDecoder
   private var piece = [UInt8](repeating: 0, count: 64 * 1024)
-  /// The time since input last arrived.
-  private var waitedMilliseconds = 0
+  /// When the decoder began to wait. The caller's work between its own waits counts too.
+  private var waitStart: ContinuousClock.Instant = .now
   /// The most recently reported screen size.
   private var size: Size
 
@@ -33,21 +33,20 @@ struct TerminalInput {
   mutating func read() {
     let count = terminal_read(&piece, piece.count)
     guard count > 0 else { return }
-    waitedMilliseconds = 0
+    waitStart = .now
     decoder.feed(piece.prefix(count))
   }
 
-  /// How long to wait for the rest of an incomplete sequence. See ``InputDecoder/timeoutMilliseconds``.
-  var timeoutMilliseconds: Int? { decoder.timeoutMilliseconds }
+  /// How much longer to wait for the rest of an incomplete sequence. See ``InputDecoder/timeoutMilliseconds``.
+  var remainingMilliseconds: Int? {
+    decoder.timeoutMilliseconds.map { max($0 - Int((ContinuousClock.now - waitStart) / .milliseconds(1)), 0) }
+  }
 
-  /// Adds to the idle time, and times out an incomplete sequence once the limit is reached.
-  /// - Returns: Whether a sequence timed out.
-  mutating func advanceIdleTime(milliseconds: Int) -> Bool {
-    guard let timeout = decoder.timeoutMilliseconds else { return false }
-    waitedMilliseconds += milliseconds
-    guard waitedMilliseconds >= timeout else { return false }
+  /// Times out an incomplete sequence, and returns whether it did. Call it only if no input is waiting.
+  mutating func endSequenceIfOverdue() -> Bool {
+    guard remainingMilliseconds == 0 else { return false }
     decoder.handleTimeout()
-    waitedMilliseconds = 0
+    waitStart = .now
     return true
   }
 

@@ -16,13 +16,18 @@ struct Place {
   var branch: Int
   var event: Int
   var lessonStop: Int
-  var unsavedCount: Int
+  /// Whether this place differs from what it was opened with.
+  var isChanged: Bool
+  /// Whether any run does, so that the browser keeps the state for a later visit. It keeps only one, which a lesson must not displace.
+  var hasWork: Bool
+  /// The branch of the talk that is being presented, if any.
+  var slideBranch: Int?
   /// The length of the lesson, which shows whether it has been rewritten since. Release 0.4 did not store it.
   var lessonEventCount: Int
   /// The end of a link to the open race, or nothing. Release 0.9 did not store it.
   var race: String
 
-  init(of screen: ClusterScreen) {
+  init(of screen: ClusterScreen, hasOtherWork: Bool) {
     switch screen.origin {
     case .lesson(let name)?:
       kind = .lesson
@@ -35,7 +40,9 @@ struct Place {
     title = screen.title ?? ""
     (branch, event) = screen.position
     lessonStop = screen.lessonStop ?? HostedScreen(screen).slide ?? 0
-    unsavedCount = screen.unsavedCount
+    isChanged = screen.isChanged
+    hasWork = (isChanged && kind != .lesson) || hasOtherWork
+    slideBranch = HostedScreen(screen).slideBranch
     lessonEventCount = screen.lessonEventCount
     race = screen.raceLinkEnding
   }
@@ -49,14 +56,18 @@ struct Place {
     branch = request.number(4, in: counts)
     event = request.number(5, in: counts)
     lessonStop = request.number(6, in: counts)
-    unsavedCount = request.number(7, in: counts)
+    hasWork = request.number(7, in: counts) > 0
     lessonEventCount = request.number(8, in: counts)
     race = request.text(9)
+    // Release 0.11 stored only one place, and neither of these.
+    isChanged = request.text(10).isEmpty ? hasWork : request.text(10) == "1"
+    slideBranch = request.text(11).isEmpty ? nil : request.number(11, in: counts)
   }
 
   var json: String {
     let texts: [String] = [kind.rawValue, name, title].map { JSONText.string($0) }
-    let numbers: [String] = [branch, event, lessonStop, unsavedCount, lessonEventCount].map { String($0) }
-    return JSONText.array(texts + numbers + [JSONText.string(race)])
+    let numbers: [String] = [branch, event, lessonStop, hasWork ? 1 : 0, lessonEventCount].map { String($0) }
+    let later: [String] = [race, isChanged ? "1" : "0", slideBranch.map { String($0) } ?? ""].map { JSONText.string($0) }
+    return JSONText.array(texts + numbers + later)
   }
 }

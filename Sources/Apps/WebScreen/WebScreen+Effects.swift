@@ -13,7 +13,7 @@ extension WebScreen {
 
   private mutating func perform(_ effect: ScreenEffect) {
     switch effect {
-    case .quit: show(.welcome)
+    case .quit, .quitAnyway: show(.welcome)
     case .theme(let name):
       do { try use(theme: name) } catch { screen.report(problem: error.description) }
     case .mouse(let isOn): isMouseOn = isOn
@@ -32,12 +32,9 @@ extension WebScreen {
     case .copy(let text): effects.append(.copy(text))
     case .fault: screen.report(problem: "Real nodes need the terminal program.")
     case .open(let path):
-      if let pending, pending.name == path {
-        show(pending.opening)
-      } else {
-        screen.report("A page cannot read \(SourceText.excerpt(path)) by its name. Choose the file, or drop it here.")
-        effects.append(.chooseFile)
-      }
+      if reopenPlace(at: path) { return }
+      screen.report("A page cannot read \(SourceText.excerpt(path)) by its name. Choose the file, or drop it here.")
+      effects.append(.chooseFile)
     }
   }
 

@@ -73,10 +73,8 @@ extension WebScreen {
       throw PageProblem("\(title): the attempt cannot be replayed")
     }
     run.seek(to: min(event, run.eventCount))
-    offer(.run(Start(run: run, title: title), origin: nil), named: title)
-    performEffects()
-    // It is still pending if the screen has asked about unsaved changes.
-    if pending == nil { screen.autoplay(true) }
+    show(.run(Start(run: run, title: title), origin: nil))
+    screen.autoplay(true)
   }
 }
 

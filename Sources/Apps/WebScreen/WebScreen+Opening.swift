@@ -7,7 +7,7 @@ import TextFormats
 import Themes
 import Traces
 
-/// Something that replaces what is on the screen.
+/// Something to put on the screen.
 enum Opening {
   case welcome
   case run(Start, origin: RunSource?)
@@ -25,14 +25,14 @@ extension WebScreen {
   private static let warningCountMax: Int = 5
 
   mutating func show(_ opening: Opening) {
-    pending = nil
     work = nil
     switch opening {
     case .welcome:
-      screen.replace(with: ClusterScreen(run: Self.newCluster), origin: nil)
+      screen.open(place: ClusterScreen(run: Self.newCluster), origin: nil)
+      screen.closePlacesBehind()
       screen.welcome()
     case .run(let start, let origin):
-      screen.replace(with: ClusterScreen(run: start.run, scenarioTitle: start.title), origin: origin)
+      screen.open(place: ClusterScreen(run: start.run, scenarioTitle: start.title), origin: origin)
       screen.adopt(start.script)
       if let problem = start.problem { effects.append(.problem(problem)) }
     case .race(let start, let description):
@@ -42,9 +42,11 @@ extension WebScreen {
       show(.run(start, origin: .scenario(name)))
       show(slide: slide)
     case .lesson(let name): screen.openLesson(name)
-    case .page(let stop): screen.show(stop: stop)
+    case .page(let stop):
+      screen.interrupt()
+      screen.show(stop: stop)
     case .trace(let runs, let title, let files):
-      screen.replace(with: ClusterScreen(trace: runs, title: title), origin: nil)
+      screen.open(place: ClusterScreen(trace: runs, title: title), origin: nil)
       effects.append(.openedTrace(files: files))
     }
   }
@@ -57,12 +59,6 @@ extension WebScreen {
     if slide >= count { effects.append(.problem("the link names slide \(slide + 1), but the talk has \(count) slides")) }
   }
 
-  /// Opens something, after asking the user if that would lose unsaved changes.
-  mutating func offer(_ opening: Opening, named name: String) {
-    pending = (name, opening)
-    screen.askBeforeLeaving(for: .open(path: name))
-  }
-
   /// Opens or closes the contents. They do not open over another dialog, which may be waiting for an answer.
   mutating func showContents(_ isShown: Bool) {
     if isShown && HostedScreen(screen).inputMode == .main { screen.interrupt(withActionNamed: "gallery") }
@@ -71,18 +67,18 @@ extension WebScreen {
 
   mutating func follow(_ link: PageLink?) throws(PageProblem) {
     switch link {
-    case nil: offer(.welcome, named: "#")
+    case nil: show(.welcome)
     case .token(let text)?:
       let (token, race) = PageLink.tokenAndRace(in: text)
       let start: Start
       do { start = Start(shared: try ShareToken.open(token)) } catch { throw PageProblem(error.description) }
-      offer(race.map { .race(start, description: $0) } ?? .run(start, origin: nil), named: token)
+      show(race.map { .race(start, description: $0) } ?? .run(start, origin: nil))
     case .lesson(let path)?:
       let (name, page): (String, String?) = screen.course.lessonAndPage(in: path)
       if screen.origin == .lesson(name), let number = Int(page ?? "1"), number >= 1, number <= HostedScreen(screen).lessonStopCount {
-        return offer(.page(stop: number - 1), named: name)
+        return show(.page(stop: number - 1))
       }
-      offer(.lesson(name: try item(.lesson, named: name).name + (page.map { "/" + $0 } ?? "")), named: name)
+      show(.lesson(name: try item(.lesson, named: name).name + (page.map { "/" + $0 } ?? "")))
     case .scenario(let path)?:
       let (name, slide) = PageLink.scenarioAndSlide(in: path)
       let isOpen = screen.origin == .scenario(name) && HostedScreen(screen).showsTalk
@@ -90,14 +86,14 @@ extension WebScreen {
       let lessons: [String] = screen.course.items(.lesson).map { $0.name }
       if (try? item(.scenario, named: name)) == nil && Keyword.match(name, in: lessons) != nil { return try follow(.lesson(path)) }
       let item: Course.Item = try item(.scenario, named: name)
-      do { offer(try Scenario.parse(item.text, file: item.file), item, slide: slide) } catch { throw PageProblem(error.description) }
+      do { open(try Scenario.parse(item.text, file: item.file), item, slide: slide) } catch { throw PageProblem(error.description) }
     }
   }
 
-  private mutating func offer(_ scenario: Scenario, _ item: Course.Item, slide: Int? = nil) {
+  private mutating func open(_ scenario: Scenario, _ item: Course.Item, slide: Int? = nil) {
     let start = Start(scenario: scenario, file: item.file)
-    guard let slide else { return offer(.run(start, origin: .scenario(item.name)), named: item.file) }
-    offer(.talk(start, name: item.name, slide: slide - 1), named: item.file)
+    guard let slide else { return show(.run(start, origin: .scenario(item.name))) }
+    show(.talk(start, name: item.name, slide: slide - 1))
   }
 
   private func item(_ kind: Course.Item.Kind, named name: String) throws(PageProblem) -> Course.Item {
@@ -138,8 +134,8 @@ extension WebScreen {
       }
     }
     if !traces.isEmpty { return try openTrace(traces) }
-    if case .lesson(_, let item)? = first { offer(.lesson(name: item.name), named: item.file) }
-    if case .scenario(let scenario, let item)? = first { offer(scenario, item) }
+    if case .lesson(_, let item)? = first { show(.lesson(name: item.name)) }
+    if case .scenario(let scenario, let item)? = first { open(scenario, item) }
   }
 
   mutating func add(_ files: [UserUpload]) {
@@ -197,7 +193,7 @@ extension WebScreen {
       let (runs, warnings): ([TraceRun], [String]) = try reader.checked(isComplete: true)
       if runs.isEmpty { throw reader.noEvents }
       warn(warnings)
-      offer(.trace(runs, title: reader.title, files: files.map { $0.name }), named: reader.title)
+      show(.trace(runs, title: reader.title, files: files.map { $0.name }))
     } catch { throw PageProblem(error.description) }
   }
 

@@ -7,25 +7,41 @@ import Simulation
 extension WebScreen {
   /// Tells the page what has been added to the run, so that a reload or a trap loses nothing.
   mutating func recordWork() {
-    guard let run = screen.simulatedRun else { return }
+    guard let run = screen.simulatedRun else {
+      // A trace has no work of its own, but the places under it must outlast a reload.
+      if work?.replacementCount != screen.replacementCount { effects.append(.newWork(otherPlacesLines)) }
+      work = (WorkLog(settings: ClusterSettings(), known: 0), [:], screen.replacementCount)
+      return
+    }
     if var log = work?.log, work?.replacementCount == screen.replacementCount, log.canContinue(with: run) {
-      let lines: String = log.newLines(of: run)
-      work?.log = log
+      let lines: String = log.newLines(of: run) + (work?.captions == run.captions ? "" : PlaceCopy.lines(of: run.captions))
+      work = (log, run.captions, screen.replacementCount)
       if !lines.isEmpty { effects.append(.moreWork(lines)) }
     } else {
       var log = WorkLog(settings: run.mainSettings, known: screen.lessonEventCount)
-      effects.append(.newWork(log.firstLine + log.newLines(of: run)))
-      work = (log, screen.replacementCount)
+      let captions: String = run.captions.isEmpty ? "" : PlaceCopy.lines(of: run.captions)
+      effects.append(.newWork(log.firstLine + log.newLines(of: run) + captions + otherPlacesLines))
+      work = (log, run.captions, screen.replacementCount)
     }
   }
 
+  private var otherPlacesLines: String { PlaceCopy.lines(behind: screen.textsBehind, closed: closedPlaces.map { $0.text }) }
+
+  private static let damage = PageProblem("the stored session is damaged")
+
   /// Returns to a place. For a trace, the page opens the trace's files first.
   mutating func restore(_ place: Place, work text: String) throws(PageProblem) {
-    try restoreRun(at: place, work: text)
+    guard let copy = PlaceCopy(text: text) else { throw Self.damage }
+    let trace: ClusterScreen? = place.kind == .trace ? screen.withoutPlacesBehind : nil
+    let hasPlacesBehind: Bool = restoreOtherPlaces(of: copy)
+    if let trace, hasPlacesBehind, trace.isReadOnly { screen.open(place: trace, origin: nil) }
+    try restoreRun(at: place, copy)
+    if !hasPlacesBehind { screen.closePlacesBehind() }
+    work = nil
     do { try screen.reopenRace(linkEnding: place.race) } catch { throw PageProblem(error.description) }
   }
 
-  private mutating func restoreRun(at place: Place, work text: String) throws(PageProblem) {
+  private mutating func restoreRun(at place: Place, _ copy: PlaceCopy) throws(PageProblem) {
     switch place.kind {
     case .welcome: show(.welcome)
     case .trace:
@@ -36,16 +52,16 @@ extension WebScreen {
         throw PageProblem("\(place.name): the page could not keep this lesson; open its file again")
       }
       show(.lesson(name: place.name))
-      resumeLesson(with: try run(of: text, at: place, lesson: screen.lessonRun), at: place)
+      resumeLesson(with: try run(of: copy, at: place, lesson: screen.lessonRun), at: place)
     case .run, .scenario:
-      let run: Run = try run(of: text, at: place, lesson: nil)
+      let run: Run = try run(of: copy, at: place, lesson: nil)
       show(.run(Start(run: run, title: place.title.isEmpty ? nil : place.title), origin: place.kind == .run ? nil : .scenario(place.name)))
-      screen.resume(run, lessonStop: 0, unsavedCount: place.unsavedCount)
+      screen.resume(run, lessonStop: 0)
+      if place.isChanged { screen.markChanged() }
       let talk: ScenarioScript? = place.kind == .run ? repetition(titled: place.title, of: run) : script(named: place.name, of: run)
-      if place.kind == .run && talk == nil { return }
       let restored: (branch: Int, event: Int) = screen.position
-      screen.adopt(talk)
-      if place.lessonStop > 0 { show(slide: place.lessonStop) }
+      if talk != nil { screen.adopt(talk) }
+      if place.slideBranch != nil || place.lessonStop > 0 { screen.present(fromSlide: place.lessonStop, on: place.slideBranch ?? 0) }
       // A talk begins on a slide, but the speaker may have been on a detour.
       if screen.position != restored { screen.position = restored }
     }
@@ -75,18 +91,19 @@ extension WebScreen {
 
   /// If the lesson may have been cut into other pages since the place was stored, the page is found by its event.
   private mutating func resumeLesson(with run: Run, at place: Place) {
-    if place.lessonEventCount == screen.lessonEventCount { return screen.resume(run, lessonStop: place.lessonStop, unsavedCount: 0) }
+    if place.lessonEventCount == screen.lessonEventCount { return screen.resume(run, lessonStop: place.lessonStop) }
     let lastLessonEvent = min(run.cursor, screen.lessonEventCount, run.eventCountFromMain)
     screen.show(stop: place.lessonStop)
     if screen.position.event != lastLessonEvent { screen.show(event: lastLessonEvent) }
     let stop = screen.lessonStop ?? 0
-    screen.resume(run, lessonStop: stop, unsavedCount: 0)
+    screen.resume(run, lessonStop: stop)
     let wasReading = run.branch == 0 && run.cursor == lastLessonEvent
     if wasReading { screen.show(stop: stop) }
   }
 
-  private func run(of text: String, at place: Place, lesson: Run?) throws(PageProblem) -> Run {
-    guard var run: Run = WorkLog.run(from: text, lesson: lesson) else { throw PageProblem("the stored session is damaged") }
+  private func run(of copy: PlaceCopy, at place: Place, lesson: Run?) throws(PageProblem) -> Run {
+    guard var run: Run = WorkLog.run(from: copy.work, lesson: lesson) else { throw Self.damage }
+    run.captions = copy.captions
     run.checkout(place.branch, at: place.event)
     return run
   }

@@ -16,10 +16,10 @@ package struct WebScreen {
   var effects: [PageEffect] = []
   var grading: PageGrading?
   var isMouseOn: Bool = true
-  /// What to open once the user has agreed to leave their unsaved changes.
-  var pending: (name: String, opening: Opening)?
-  /// The record of the current run, and how many runs came before that one. Nil until the page has been told about the run.
-  var work: (log: WorkLog, replacementCount: Int)?
+  /// The copies of the changed places that have left the screen, the newest last.
+  var leftPlaces: [LeftPlace] = []
+  /// What the page has been told about the current place, and how many places were shown before it.
+  var work: (log: WorkLog, captions: [Bookmark: EventCaption], replacementCount: Int)?
 
   package init() {
     screen = ClusterScreen(
@@ -38,6 +38,7 @@ package struct WebScreen {
     let hasMoved: Bool = screen.elapse(milliseconds: request.milliseconds)
     do { try perform(request) } catch { effects.append(.problem(error.text)) }
     performEffects()
+    keepLeftPlaces()
     recordWork()
     var members: [(String, String)] = hasMoved || request.verb != .wait ? frame() : []
     members.append(("effects", JSONText.array(effects.map { $0.json })))
@@ -120,7 +121,7 @@ package struct WebScreen {
       ("search", JSONText.string(hosted.searchText)),
       ("isTalk", hosted.showsTalk ? "true" : "false"),
       ("timeline", encoder.timeline.json(of: screen)),
-      ("place", Place(of: screen).json),
+      ("place", Place(of: screen, hasOtherWork: otherPlaces.contains { !$0.isOfLesson }).json),
     ]
     if let card: String = encoder.card.changed(layout == .stage ? HostedScreen(screen).lessonCard : nil, appearance) {
       members.append(("card", card))

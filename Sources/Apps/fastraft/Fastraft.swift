@@ -27,7 +27,7 @@ struct Fastraft: ParsableCommand {
     groupedSubcommands: Subcommands.groups,
     defaultSubcommand: Show.self)
 
-  static let screenUsage: String = "fastraft [<file>] <options>"
+  static let screenUsage: String = "fastraft [<file> ...] <options>"
   static let runUsage = "fastraft run [<file> ...] [--list] [--quiet] [--trace <path>]"
 
   @OptionGroup var options: ScreenOptions

@@ -16,14 +16,20 @@ struct Show: ParsableCommand {
     usage: Fastraft.screenUsage, shouldDisplay: false)
 
   @Argument(
-    help: ArgumentHelp("A scenario file, or the name of a built-in scenario.", valueName: "file"), completion: Completions.scenarios)
-  var file: String?
+    help: ArgumentHelp(
+      "A scenario file, or the name of a built-in scenario. With --present, any number of lessons, talks and files.", valueName: "file"),
+    completion: Completions.scenarios)
+  var files: [String] = []
 
   @ParentCommand var program: Fastraft
 
   private var options: ScreenOptions { program.options }
+  private var file: String? { files.first }
 
   func validate() throws {
+    if files.count > 1 && (!program.audience.present || options.plain) {
+      throw ValidationError("unexpected argument '\(files[1])'; only a lecture has several files: use --present, without --plain")
+    }
     if file != nil && options.describesCluster {
       throw ValidationError(
         "--nodes, --seed, --classic, --recommended, --tuned, --direct and --network apply only to a new cluster; "
@@ -45,6 +51,8 @@ struct Show: ParsableCommand {
 
   func run() throws {
     let setting = try ScreenSetting(program.look)
+    if let file, PlaceKeeping.isCopy(file), files.count == 1 { return try reopen(file, setting) }
+    if files.count > 1 { return try LectureSource(files, setting: setting).present(from: options.page, to: program.audience) }
     let start = try Start(
       file: file ?? (program.audience.autoplay ? "first-steps" : nil), settings: options.settings(setting.configuration))
     let isPresented = start.isTalk || program.audience.present || options.page != nil
@@ -57,7 +65,6 @@ struct Show: ParsableCommand {
     }
     var model = setting.screen(for: start.run, title: start.title)
     model.adopt(start.script)
-    model.savedRun = StateFile.savedRunPath
     if let problem = start.problem { model.report(problem: problem) }
     if file == nil && !program.audience.isGiven { model.welcome() }
     try program.audience.apply(to: &model, setting.configuration)
@@ -67,8 +74,14 @@ struct Show: ParsableCommand {
       if program.audience.autoplay { model.autoplay(true) }
     }
     var loop = try ScreenLoop(model: model, setting: setting)
-    // Offer to resume an unsaved session, unless that would interrupt a presentation.
-    if !program.audience.isGiven && !HostedScreen(model).isPresenting { loop.offerUnsavedSession() }
+    try loop.run()
+  }
+
+  private func reopen(_ copy: String, _ setting: ScreenSetting) throws {
+    if options.plain { throw Failure.unusable("\(copy): is the copy of a place; open it on the screen, and use :save to get a scenario") }
+    var model = setting.screen(for: Run(settings: ClusterSettings()), title: nil)
+    try program.audience.applySettings(to: &model, setting.configuration)
+    var loop = try ScreenLoop(model: model, setting: setting, reopening: copy)
     try loop.run()
   }
 }

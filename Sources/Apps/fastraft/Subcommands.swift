@@ -44,7 +44,8 @@ struct Subcommands: ParsableCommand {
   }
 
   private static func isOptionValue(at position: Int, in arguments: [String]) -> Bool {
-    position > 0 && ["--nodes", "--seed", "--theme", "--color", "--names", "--network", "--sites"].contains(arguments[position - 1])
+    let options: [String] = ["--nodes", "--seed", "--theme", "--color", "--names", "--network", "--sites", "--page"]
+    return position > 0 && options.contains(arguments[position - 1])
   }
 
   /// Rewrites arguments that are almost valid into a form that the parser accepts. It handles a pasted share token or link, a lesson name
@@ -62,8 +63,8 @@ struct Subcommands: ParsableCommand {
       if token != nil && arguments.last == "fastraft" { arguments.removeLast() }
       arguments.append(token ?? (arguments.contains("--") ? argument : respelledOption(argument)))
     }
-    guard let position: Int = arguments.indices.first(where: { !arguments[$0].hasPrefix("-") && !isOptionValue(at: $0, in: arguments) })
-    else { return arguments }
+    let positions: [Int] = arguments.indices.filter { !arguments[$0].hasPrefix("-") && !isOptionValue(at: $0, in: arguments) }
+    guard let position: Int = positions.first else { return arguments }
     let word: String = arguments[position]
     let subcommands: [String] = names + ["show", "help"]
     if subcommands.contains(word) { return arguments }
@@ -74,9 +75,11 @@ struct Subcommands: ParsableCommand {
     let lessons = BuiltInLesson.course.map(\.name)
     let isFile: Bool = TextFile.exists(word)
     if isFile ? LessonSource.isLesson(file: word) : word.lowercased().hasSuffix(".lesson") || Keyword.match(word, in: lessons) != nil {
+      let isLecture: Bool = positions.count > 1 && arguments.contains("--present")
+      if isLecture { return arguments }
       return ["lesson"] + page + arguments.map { $0 == "--plain" ? "--text" : $0 }
     }
-    if isFile { return TraceInput.isTrace(word) ? ["open"] + arguments : arguments }
+    if isFile { return !PlaceKeeping.isCopy(word) && TraceInput.isTrace(word) ? ["open"] + arguments : arguments }
     if let match: String = Keyword.match(word, in: subcommands + scenarios) {
       arguments[position] = match
     } else if let suggestion: String = Keyword.suggestion(for: word, in: subcommands + scenarios + lessons) {

@@ -82,7 +82,7 @@ import Testing
   @Test(
     "A bad argument is reported with what was expected",
     arguments: [
-      (["--network", "moon"], "--network moon: expected one of datacenter regions far"),
+      (["--network", "moon"], "--network moon: no such file; expected a file of round trips, or one of datacenter regions far"),
       (["--loss", "1,x"], "--loss 1,x: expected percentages from 0 to 50, such as 0,1,5,10"),
       (["--sites", "a,b,c"], "--sites: expected --network too, with a file of round trips"),
       (["--network", "f.csv", "--sites", "a,b"], "--sites a,b: expected 3 to 9 names, separated by commas"),

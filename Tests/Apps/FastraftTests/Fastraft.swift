@@ -6,7 +6,7 @@ enum Fastraft {
   static let path = TerminalHarness.builtProgram("fastraft")
 
   /// The usage line in error messages.
-  static let usage = "usage: fastraft [<file>] <options>"
+  static let usage = "usage: fastraft [<file> ...] <options>"
 
   /// Runs the program in a minimal environment, so that the developer's configuration has no effect.
   static func run(

@@ -31,7 +31,7 @@ struct KeyboardTests {
     try terminal.wait(for: "event 0/")
     try screen.command("open ~/keep.txt")
     try terminal.waitUntilGone("event 0/")
-    try terminal.press("q")
+    try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
   }
 
@@ -145,21 +145,20 @@ struct KeyboardTests {
     try terminal.press("l")
     try terminal.press("K")
     try screen.wait(for: "CRASHED", inRowOf: "S1")
+    // Opening the contents brings the copies up to date.
+    try terminal.press("O")
+    try terminal.wait(for: "Contents")
     kill(try terminal.processIdentifier(), SIGSEGV)
     #expect(try terminal.exitStatus() == 139)
     try terminal.wait(for: "your session is saved in \(terminal.directory.path)")
     #expect(try terminal.unrestoredState() == [])
     try terminal.start(Fastraft.path)
-    try terminal.wait(for: "Resume your last session?")
-    try terminal.press("y")
+    try terminal.wait(for: "Reopen a cluster of 5")
+    try terminal.press("Enter")
     try screen.wait(for: "CRASHED", inRowOf: "S1")
     try screen.wait(for: "precious", inRowOf: "S2")
     try terminal.press("Q")
     #expect(try terminal.exitStatus() == 0)
-    try terminal.start(Fastraft.path)
-    try terminal.wait(for: " event ")
-    #expect(try !terminal.screen().contains("Resume your last session?"))
-    try terminal.press("Q")
   }
 
   @Test("The program resumes correctly after SIGSTOP, even if the terminal modes were changed")

@@ -51,7 +51,7 @@ struct PlainOutputTests {
     let line = ([Fastraft.path] + arguments).map { "'\($0)'" }.joined(separator: " ") + " > /dev/full"
     let result = try Invocation(program: "/bin/sh", arguments: ["-c", line]).run()
     #expect(result.status == 2)
-    #expect(result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
+    #expect(result.errors == "fastraft: cannot write to standard output: no space left on device\n")
   }
 
   @Test("A binding to a reserved or ambiguous key is rejected with the reason")

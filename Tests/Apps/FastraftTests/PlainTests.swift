@@ -57,7 +57,7 @@ struct PlainTests {
     let command = Invocation(program: "/bin/sh", arguments: ["-c", "echo heal | \"$0\" --plain > /dev/full", Fastraft.path])
     let result = try command.run()
     #expect(
-      result.errors == "fastraft: cannot write to standard output; it may be closed, or the disk may be full\n")
+      result.errors == "fastraft: cannot write to standard output: no space left on device\n")
     #expect(result.status == 2)
   }
 }

@@ -118,7 +118,7 @@ struct StoryTests {
     try screen.terminal.wait(for: "Saved ")
     try screen.command("save \(file.path)")
     try screen.terminal.wait(for: "already exists")
-    try screen.terminal.press("q")
+    try screen.terminal.press("q", "q")
     #expect(try screen.terminal.exitStatus() == 0)
     let run = try Fastraft.run(["run", file.path])
     #expect(run.errors == "")

@@ -16,3 +16,10 @@ struct TerminalErrorTests {
     #expect(TerminalError.typeNotSet.exitStatus == 2)
   }
 }
+
+@Suite struct GNUScreenTests {
+  @Test(arguments: [(["TERM": "xterm-256color", "STY": "1.pts"], true), (["TERM": "screen.xterm"], true), (["TERM": "screen"], false)])
+  func itIsKnownUnderAnyTerminalType(environment: [String: String], isScreen: Bool) {
+    #expect(Terminal.isGNUScreen { environment[$0] } == isScreen)
+  }
+}

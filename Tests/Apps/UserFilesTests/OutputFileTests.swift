@@ -56,7 +56,7 @@ struct OutputFileTests {
     #expect(throws: OutputFileError.nameHasControlCharacter) { try file("a\nb") }
     #expect(throws: OutputFileError.isDirectory) { try file("~").create("x") }
     #expect(throws: OutputFileError.isDirectory) { try file("~/new/").create("x") }
-    #expect(throws: OutputFileError.refused) { try file("~/none/x").create("x") }
+    #expect(throws: OutputFileError.refused(SystemError(code: ENOENT))) { try file("~/none/x").create("x") }
     try FileManager.default.createSymbolicLink(atPath: directory.path + "/dangling", withDestinationPath: "elsewhere")
     #expect(throws: OutputFileError.danglingSymlink) { try file("~/dangling").create("x") }
     #expect(throws: OutputFileError.danglingSymlink) { try file("~/dangling").replace(with: "x") }
@@ -64,65 +64,9 @@ struct OutputFileTests {
     try file("/dev/null").create("x")
   }
 
-  private func stateHome(_ name: String) -> String? { name == "XDG_STATE_HOME" ? directory.path : nil }
-
-  private func session(holding text: String) -> SessionFiles {
-    var files = SessionFiles(environment: stateHome)
-    files.add(text, toBranch: 0, isWhole: true)
-    files.flush()
-    return files
-  }
-
-  @Test("An unsaved session survives a crash, is recovered once, and is removed when saved")
-  func sessions() throws {
+  @Test(.enabled(if: FileManager.default.fileExists(atPath: "/dev/full"))) func aFullDiskIsNamed() {
     defer { cleanUp() }
-    var running = session(holding: "one\n")
-    running.add("two\n", toBranch: 0, isWhole: false)
-    running.flush()
-    let path = try #require(running.path)
-    #expect(try String(contentsOfFile: path, encoding: .utf8) == "one\ntwo\n")
-    #expect(SessionFiles.adoptLeftoverSessions(environment: stateHome) == [], "the files of a running process must not be recovered")
-    running.keep(branches: [])
-    #expect(!FileManager.default.fileExists(atPath: path))
-    // Simulate a file left by a dead process, which holds no lock on it.
-    try "left\n".write(toFile: directory.path + "/fastraft/session-1.fastraft", atomically: false, encoding: .utf8)
-    let left = try #require(SessionFiles.adoptLeftoverSessions(environment: stateHome).first)
-    #expect(try String(contentsOfFile: left, encoding: .utf8) == "left\n")
-    #expect(SessionFiles.adoptLeftoverSessions(environment: stateHome) == [])
-  }
-
-  @Test func aSessionWhoseFolderWasDeletedIsWrittenAgain() throws {
-    defer { cleanUp() }
-    var running = session(holding: "one\n")
-    let folder = directory.path + "/fastraft"
-    try FileManager.default.removeItem(atPath: folder)
-    try "".write(toFile: folder, atomically: false, encoding: .utf8)
-    running.flush()
-    #expect(running.path == nil && running.problem == "cannot write to \(folder) (not a directory)")
-    try FileManager.default.removeItem(atPath: folder)
-    running.add("two\n", toBranch: 0, isWhole: false)
-    running.flush()
-    #expect(try String(contentsOfFile: #require(running.path), encoding: .utf8) == "one\ntwo\n")
-  }
-
-  @Test func sessionsWithTheSameProcessIDKeepTheirOwnFiles() throws {
-    defer { cleanUp() }
-    let first = session(holding: "one\n")
-    _ = session(holding: "two\n")
-    #expect(try String(contentsOfFile: #require(first.path), encoding: .utf8) == "one\n")
-  }
-
-  @Test func onlyAnEndedSessionIsOfferedOnNFS() throws {
-    defer { cleanUp() }
-    func lockAsOnNFS(_ descriptor: Int32, _ operation: Int32) -> Int32 {
-      guard fcntl(descriptor, F_GETFL) & O_ACCMODE == O_RDONLY else { return flock(descriptor, operation) }
-      errno = EBADF
-      return -1
-    }
-    var files = session(holding: "ended\n")
-    files.startAfresh()
-    _ = session(holding: "running\n")
-    let left = SessionFiles.adoptLeftoverSessions(environment: stateHome, lock: lockAsOnNFS)
-    #expect(try left.map { try String(contentsOfFile: $0, encoding: .utf8) } == ["ended\n"])
+    let error = #expect(throws: OutputFileError.self) { try file("/dev/full").create("x") }
+    #expect(error?.description == "cannot be written: no space left on device")
   }
 }

@@ -81,6 +81,14 @@ final class PageDriver {
 
   func press(_ keys: String...) throws { for key in keys { try send("key", key) } }
 
+  /// Presses one key for each character, and takes the suggested value after each `p`.
+  func type(_ keys: String) throws {
+    for key in keys {
+      try press(String(key))
+      if key == "p" { try press("Enter") }
+    }
+  }
+
   func tap(_ labels: String...) throws {
     for label in labels { try send("control", try #require(controls.first { $0[1] == label }, "no \(label) in \(self.labels)")[0]) }
   }

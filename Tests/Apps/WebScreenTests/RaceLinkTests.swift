@@ -10,7 +10,7 @@ import Testing
   @Test(arguments: Sample.take(2, of: ["F", "Fp}", "PFL", "Fp}KL", "FpLPLnnd", "FpLD", "FpLg", "Fw{r"]))
   func itOpensWithTheSameResults(keys: String) throws {
     let page = try PageDriver(link: "")
-    try page.send("type", keys)
+    try page.type(keys)
     try page.waitForRest()
     let link = try page.link()
     let pasted = try PageDriver(link: "")

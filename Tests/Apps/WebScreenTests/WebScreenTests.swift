@@ -41,24 +41,13 @@ import WebScreen
     #expect(page.place == before)
   }
 
-  @Test func aLinkAsksBeforeUnsavedChangesAreLost() throws {
-    let page = try PageDriver()
-    try page.press("K")
-    try page.send("link", "lesson/reads")
-    #expect(page.place[0] == "run" && page.spoken.contains("You have 1 unsaved change."))
-    try page.tap("Open")
-    #expect(page.place.prefix(2) == ["lesson", "reads"])
-  }
-
-  @Test func aNewClusterAsksFirstAndSurvivesAReload() throws {
+  @Test func aNewClusterSurvivesAReload() throws {
     let page = try PageDriver()
     try page.press("K")
     try page.send("command", "new")
     try page.click("Classic Raft")
     try page.click("3  4 [5]")
     try page.tap("Start")
-    #expect(page.spoken.contains("You have 1 unsaved change."))
-    try page.tap("Start without saving")
     #expect(page.work.hasPrefix("cluster nodes=3 seed=1 classic"))
     #expect(try page.reloaded().link() == page.link())
   }
@@ -97,7 +86,7 @@ import WebScreen
     let page = try PageDriver()
     try page.send("view", "panes")
     try page.send("command", "propose 2 x")
-    try page.send("type", keys)
+    try page.type(keys)
     try #require(page.place[8].hasPrefix("/race"))
     let other = try page.reloaded()
     #expect(other.problems == [])

@@ -156,7 +156,7 @@ import Testing
 
   @Test("Settings round-trip through parsing and printing") func settings() throws {
     let words = "cluster nodes=4 seed=99 classic prevote checkquorum volatile bootstrap"
-    let line = "\(words) election=20 heartbeat=2 tick=50000 latency=5000 jitter=0"
+    let line = "\(words) election=20 heartbeat=2 tick=50ms latency=5500us jitter=0"
     let scenario = try Scenario.parse("\(line)\nsettle\n", file: "f")
     #expect(scenario.text == "\(line)\nsettle\n")
     #expect(scenario.settings.nodeCount == 4)

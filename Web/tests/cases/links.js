@@ -80,15 +80,14 @@ export const cases = {
     assert.match((await tab.texts("#heading"))[0], /Leader election$/);
   },
 
-  async "Back asks before unsaved work is lost"(open) {
+  async "Back asks nothing, and the way to unsaved work survives a reload"(open) {
     const tab = await open("#lesson/reads");
     await tab.command("open fast-commit");
     await tab.press("G", "K");
     const position = await tab.position();
     await travel(tab, -1);
-    await tab.shows("1 unsaved change");
-    await tab.click("Cancel");
     await tab.reload();
+    await tab.press("q");
     assert.deepEqual([await tab.hash(), await tab.position()], ["#fast-commit", position]);
   },
 

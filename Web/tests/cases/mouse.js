@@ -31,15 +31,13 @@ export const cases = {
     await until(async () => await tab.hash() !== paused);
   },
 
-  async "the mouse starts a classic cluster of three, and is asked before work is lost"(open) {
+  async "the mouse starts a classic cluster of three, and is asked nothing"(open) {
     const tab = await open();
     await tab.click("Crash leader");
     await tab.menu("New cluster…");
     for (const choice of ["Classic Raft", "3  4 [5]"]) await tab.touch(await tab.locate(choice));
     await tab.shows(":new nodes=3 classic");
     await tab.click("Start");
-    await tab.shows("1 unsaved change");
-    await tab.click("Start without saving");
     assert.match(await saved(tab), /^cluster nodes=3 .*classic/m);
   },
 

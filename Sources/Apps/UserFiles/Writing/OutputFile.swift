@@ -17,9 +17,10 @@ package struct OutputFile: Hashable, Sendable {
   package var obstacle: OutputFileError? {
     var entry = stat()
     guard lstat(path, &entry) == 0 else {
-      let isAbsent = errno == ENOENT
+      let error = SystemError.last
       if path.hasSuffix("/") { return .isDirectory }
-      return isAbsent && isFolderWritable ? nil : .refused
+      guard error.code == ENOENT else { return .refused(error) }
+      return access(DurableFile.directory(of: path), W_OK | X_OK) == 0 ? nil : .refused(.last)
     }
     guard stat(path, &entry) == 0 else { return .danglingSymlink }
     return switch entry.st_mode & S_IFMT {
@@ -32,12 +33,7 @@ package struct OutputFile: Hashable, Sendable {
   /// The reason why the file can't be written even if it may be replaced.
   package var obstacleToReplacing: OutputFileError? {
     guard obstacle == .exists else { return obstacle }
-    return access(path, W_OK) == 0 ? nil : .refused
-  }
-
-  private var isFolderWritable: Bool {
-    let folder = path.utf8.lastIndex(of: UInt8(ascii: "/")).map { String(decoding: path.utf8[...$0], as: UTF8.self) }
-    return access(folder ?? ".", W_OK | X_OK) == 0
+    return access(path, W_OK) == 0 ? nil : .refused(.last)
   }
 
   /// Creates the file and writes `text` to it. Deletes the new file if the write fails. If the path is a pipe or a device, writes to it
@@ -51,41 +47,23 @@ package struct OutputFile: Hashable, Sendable {
       if let obstacle { throw obstacle }
       descriptor = open(path, O_WRONLY | O_CLOEXEC)
     }
-    guard descriptor >= 0 else { throw .refused }
-    guard Self.write(text, to: descriptor) else {
+    guard descriptor >= 0 else { throw .refused(.last) }
+    do { try DurableFile.write(text, closing: descriptor) } catch {
       if isNew { unlink(path) }
-      throw .refused
+      throw .refused(error)
     }
+    if isNew { DurableFile.syncDirectory(of: path) }
   }
 
   /// Replaces the file atomically. A symbolic link is followed, not replaced.
   package func replace(with text: String) throws(OutputFileError) {
     guard obstacle == .exists else { return try create(text) }
-    guard let resolved = realpath(path, nil) else { throw .refused }
+    guard let resolved = realpath(path, nil) else { throw .refused(.last) }
     defer { free(resolved) }
     let target = String(cString: resolved)
     var entry = stat()
-    guard stat(target, &entry) == 0, access(target, W_OK) == 0 else { throw .refused }
-    let (descriptor, draft) = Self.draft(beside: target)
-    guard descriptor >= 0 else { throw .refused }
-    fchmod(descriptor, entry.st_mode & 0o7777)
-    guard Self.write(text, to: descriptor), rename(draft, target) == 0 else {
-      unlink(draft)
-      throw .refused
-    }
-  }
-
-  /// Creates a temporary file in the same directory, because `rename` is only atomic within a file system.
-  private static func draft(beside target: String) -> (descriptor: Int32, path: String) {
-    var name = Array("\(target).XXXXXX".utf8CString)
-    let descriptor = mkstemp(&name)
-    return (descriptor, String(decoding: name.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self))
-  }
-
-  /// Writes the text and closes the file. Checks the result of `close` too, because a full disk may be reported only then.
-  private static func write(_ text: String, to descriptor: Int32) -> Bool {
-    let isWhole = SystemFile.write(text, to: descriptor)
-    return close(descriptor) == 0 && isWhole
+    guard stat(target, &entry) == 0, access(target, W_OK) == 0 else { throw .refused(.last) }
+    do { try DurableFile.replace(target, with: text, mode: entry.st_mode & 0o7777) } catch { throw .refused(error) }
   }
 }
 
@@ -98,7 +76,7 @@ package enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible
   /// The path is a dangling symbolic link.
   case danglingSymlink
   /// The file could not be opened or written, for example because of its permissions or a full disk.
-  case refused
+  case refused(SystemError)
 
   package var description: String {
     switch self {
@@ -107,7 +85,8 @@ package enum OutputFileError: Error, Hashable, Sendable, CustomStringConvertible
     case .exists: "already exists; choose another name"
     case .isDirectory: "is a directory; expected a file name"
     case .danglingSymlink: "is a dangling symbolic link; choose another name"
-    case .refused: "cannot be written; check that its directory exists and is writable"
+    case .refused(let error) where error.code == ENOENT: "cannot be written: its directory does not exist"
+    case .refused(let error): "cannot be written: \(error)"
     }
   }
 }

@@ -7,8 +7,15 @@ package struct StateFile {
 
   /// Locates the state file. If there is no home directory, nothing is saved.
   package init(named name: String, environment: (String) -> String?) {
-    directory = SessionFiles.directory(environment: environment)
+    directory = Self.directory(environment: environment)
     self.name = name
+  }
+
+  /// Returns the directory for state files and the copies of places, or nil if there is no home directory.
+  package static func directory(environment: (String) -> String?) -> String? {
+    let configured = environment("XDG_STATE_HOME").flatMap { $0.hasPrefix("/") ? $0 : nil }
+    let home = environment("HOME").flatMap { $0.hasPrefix("/") ? $0 + "/.local/state" : nil }
+    return (configured ?? home).map { $0 + "/fastraft" }
   }
 
   /// Returns the file's contents, or an empty string if it can't be read.

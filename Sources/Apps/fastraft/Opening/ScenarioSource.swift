@@ -25,14 +25,14 @@ enum ScenarioSource {
 
 /// Loads a lesson from a file, or a built-in one by name. Warnings go to standard error.
 enum LessonSource {
-  /// Loads a lesson and returns it with the name to use for it in messages.
-  static func load(_ name: String) throws -> (lesson: Lesson, file: String) {
+  /// Loads a lesson and returns it with the name to use for it in messages. The text is empty for a built-in lesson.
+  static func load(_ name: String) throws -> (lesson: Lesson, file: String, ownText: String) {
     let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.course.map { ($0.name, $0.text) }).load(
       name)
     let lesson: Lesson
     do throws(ScenarioError) { lesson = try Lesson.parse(text, file: name) } catch { throw Failure.unusable(error.description) }
     Output.warn(lesson.warnings, in: name)
-    return (lesson, name)
+    return (lesson, name, BuiltInLesson.course.contains { $0.text == text } ? "" : text)
   }
 
   /// Whether the file is a lesson. `.lesson.txt` is accepted because Notepad appends `.txt`. A file that parses as a scenario is not a
@@ -42,12 +42,18 @@ enum LessonSource {
     return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name)) == nil
   }
 
-  /// Runs a lesson. Returns nil unless `name` is that of a built-in lesson or a `.lesson` file.
-  static func playback(ifLesson name: String) throws -> LessonPlayback? {
+  /// Whether `name` is that of a built-in lesson or a `.lesson` file.
+  static func isLesson(named name: String) -> Bool {
     let isBuiltIn: Bool = !TextFile.exists(name) && Keyword.match(name, in: BuiltInLesson.course.map(\.name)) != nil
-    guard isBuiltIn || isLesson(file: name) else { return nil }
-    let lesson: Lesson = try load(name).lesson
-    do { return try LessonPlayback(lesson, file: name) } catch { throw Failure.failed(error.description) }
+    return isBuiltIn || isLesson(file: name)
+  }
+
+  /// Runs a lesson. Returns nil if `name` is not that of one.
+  static func playback(ifLesson name: String) throws -> LessonPlayback? { isLesson(named: name) ? try play(name).playback : nil }
+
+  static func play(_ name: String) throws -> (playback: LessonPlayback, ownText: String) {
+    let source = try load(name)
+    do { return (try LessonPlayback(source.lesson, file: name), source.ownText) } catch { throw Failure.failed(error.description) }
   }
 }
 

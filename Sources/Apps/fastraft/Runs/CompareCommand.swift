@@ -90,10 +90,17 @@ struct Compare: ParsableCommand {
     try validateSync()
     try SiteNetwork.validate(sites: sites, file: network)
     if networkFile == nil {
-      network = try network.map { try Keyword.choice($0, in: NetworkPlan.all.map(\.name), option: "--network") }
+      network = try network.map(Self.builtInNetwork)
     } else if degraded || (loss != nil && losses != [0]) {
       throw ValidationError("\(degraded ? "--degraded" : "--loss") does not apply to a file; expected a built-in network")
     }
+  }
+
+  private static func builtInNetwork(named name: String) throws -> String {
+    let names = NetworkPlan.all.map(\.name)
+    if let match = Keyword.match(name, in: names) { return match }
+    let expected = "no such file; expected a file of round trips, or one of \(names.joined(separator: " "))"
+    throw ValidationError("--network \(name): \(Keyword.hint(for: name, in: names, otherwise: expected))")
   }
 
   private func validateSync() throws {

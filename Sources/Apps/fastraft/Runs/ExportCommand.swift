@@ -16,7 +16,7 @@ struct ExportCommand: ParsableCommand {
     commandName: "export",
     abstract: "Export a run (web page, JSON Lines, ShiViz, Mermaid, trace, asciicast) or its screen (SVG, text).",
     usage:
-      "fastraft export <file> --format <format> [--part <part>] [--page <page>] [--present] [--output <path>] [--first-event <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
+      "fastraft export <file> ... --format <format> [--part <part>] [--page <page>] [--present] [--notes] [--output <path>] [--first-event <event>] [--to <event>] [--width <columns>] [--height <rows>] [--theme <name|path>] [--ascii] [--names <paper|etcd>]",
     discussion: Format.allCases.map { "\($0): \($0.help)." }.joined(separator: "\n"))
 
   enum Format: CaseIterable, ExpressibleByArgument, CustomStringConvertible {
@@ -57,9 +57,13 @@ struct ExportCommand: ParsableCommand {
   }
 
   @Argument(
-    help: ArgumentHelp("A scenario or a lesson, as a file or by its built-in name, or a trace.", valueName: "file"),
+    help: ArgumentHelp(
+      "A scenario or a lesson, as a file or by its built-in name, or a trace. Several lessons and talks make one handout.",
+      valueName: "file"),
     completion: Completions.scenarios)
-  var file: String
+  var files: [String]
+
+  private var file: String { files[0] }
 
   @Option(
     name: .long, help: ArgumentHelp("The output format: \(Format.allValueStrings.joined(separator: ", ")).", valueName: "format"))
@@ -82,6 +86,9 @@ struct ExportCommand: ParsableCommand {
 
   @Flag(name: .long, help: "Export a scenario as a talk, with its comments as captions, even if it has no show line.")
   var present: Bool = false
+
+  @Flag(name: .long, help: "Add the speaker's notes to the slides, in html or text.")
+  var notes: Bool = false
 
   @Option(
     name: .customLong("first-event"),
@@ -125,10 +132,19 @@ struct ExportCommand: ParsableCommand {
     }
     if from != nil && part == .race { throw ValidationError("export: --first-event does not apply to --part race") }
     if page != nil && at != nil { throw ValidationError("export: --page and --at both choose an event; expected one of them") }
+    guard isLecture else { return }
+    let subject = notes ? "--notes" : "a list of files"
+    if part != nil || from != nil || at != nil { throw ValidationError("export: \(subject) takes no --part, --first-event or --at") }
+    let isSlide = page != nil && format.isStill && !notes
+    let isHandout = page == nil && (format.isPage || format.description == "text")
+    if !isSlide && !isHandout { throw ValidationError("export: \(subject) makes a handout; expected html or text, and no --page") }
   }
+
+  private var isLecture: Bool { files.count > 1 || notes }
 
   func run() throws {
     try TextFile.checkNew(output)
+    if isLecture { return try write(try lectureHandout()) }
     if let lesson: LessonPlayback = try LessonSource.playback(ifLesson: file) { return try exportLesson(lesson) }
     let start: Start
     do { start = try Start(file: file, settings: ClusterSettings()) } catch {
@@ -202,6 +218,21 @@ struct ExportCommand: ParsableCommand {
     let setting = try ScreenSetting(look.displayOptions())
     let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
     return ExportedText(screen.textOfSlides(size: Size(width: width, height: height), glyphs: glyphs, theme: setting.theme))
+  }
+
+  /// All slides of a lecture, or the one that `--page` names.
+  private func lectureHandout() throws -> ExportedText {
+    let setting = try ScreenSetting(look.displayOptions())
+    let lecture = try LectureSource(files, setting: setting, messageNames: naming.names)
+    var screen = lecture.screen
+    if let page, case .screen(let still) = format {
+      screen.showInLecture(slide: try lecture.position(ofPage: page))
+      return try picture(of: screen, as: still)
+    }
+    if format.isPage { return ExportedText(WebPageExport.text(ofLecture: screen, names: naming.names ?? .paper, hasNotes: notes) ?? "") }
+    let size = Size(width: width, height: height)
+    let glyphs: GlyphSet = setting.options.ascii ? .ascii : .unicode
+    return ExportedText(screen.textOfSlides(size: size, glyphs: glyphs, theme: setting.theme, hasNotes: notes))
   }
 
   /// Exports a trace, by default at the run and the event that `fastraft open` would show first.

@@ -106,7 +106,7 @@ struct LessonCommand: ParsableCommand {
         return
       }
       if !check && !text {
-        try open(playback)
+        try open(playback, source: source.ownText)
         return
       }
       if check {
@@ -118,12 +118,12 @@ struct LessonCommand: ParsableCommand {
     if hasFailed { throw ExitCode(1) }
   }
 
-  private func open(_ playback: LessonPlayback) throws {
+  private func open(_ playback: LessonPlayback, source: String) throws {
     let stop: Int? = try page.map(playback.position)
     let setting = try ScreenSetting(look)
-    var model = ClusterScreen(
-      lesson: playback, themeName: setting.themeName, themeNames: setting.library.names, isMouseOn: setting.options.isMouseOn,
-      keyMap: setting.keyMap)
+    var model = setting.screen(for: playback, source: source)
+    // An audience sees nothing but what was asked for, so the last page leads to no other lesson.
+    if audience.present { model = ClusterScreen(lecture: [model]) }
     if let stop { model.show(stop: stop) }
     try audience.apply(to: &model, setting.configuration)
     var loop = try ScreenLoop(model: model, setting: setting)

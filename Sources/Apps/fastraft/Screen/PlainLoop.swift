@@ -38,8 +38,12 @@ struct PlainLoop {
     if let problem = start.problem { throw Failure.failed(problem) }
     var number = 0
     var hasFailed = false
-    while let input: String = readLine() {
-      // `readLine` does not split at a lone CR.
+    var standardInput = StandardInput()
+    while let bytes = try standardInput.nextLine() {
+      guard let input = String(validating: bytes, as: UTF8.self) else {
+        throw Failure.unusable("standard input:\(number + 1): not valid UTF-8; convert the input to UTF-8")
+      }
+      // A lone CR also ends a line.
       let lines: [String] = SourceText.lines(of: input)
       for line in lines.dropLast(lines.count > 1 && lines.last == "" ? 1 : 0) {
         number += 1

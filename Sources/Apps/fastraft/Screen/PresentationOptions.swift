@@ -6,7 +6,7 @@ import UserFiles
 
 /// Options for presenting a scenario or a lesson.
 struct PresentationOptions: ParsableArguments {
-  @Flag(name: .long, help: "Start in presenter mode. A scenario plays as a talk, with its comments as captions.")
+  @Flag(name: .long, help: "Start in presenter mode. A scenario plays as a talk, and several lessons and talks as one lecture.")
   var present = false
 
   @Flag(
@@ -24,13 +24,17 @@ struct PresentationOptions: ParsableArguments {
 }
 
 extension PresentationOptions {
-  /// Applies the options to a screen, and loads the user's saved progress in the lessons.
   func apply(to screen: inout ClusterScreen, _ configuration: Configuration) throws {
+    try applySettings(to: &screen, configuration)
+    if present { screen.presentFromStart() }
+    if autoplay { screen.autoplay(true) }
+  }
+
+  /// Applies the options that outlast a place, and loads the user's saved progress in the lessons.
+  func applySettings(to screen: inout ClusterScreen, _ configuration: Configuration) throws {
     screen.isAnimationEnabled = !noMotion
     if let names = try naming.with(configuration) { screen.use(names) }
     screen.remember(LessonProgress(text: StateFile.lessons.read()))
-    if present { screen.presentFromStart() }
-    if autoplay { screen.autoplay(true) }
   }
 }
 

@@ -16,8 +16,9 @@ struct ScreenLoop {
   private var theme: Theme
   /// The background that the automatic theme was chosen for. Nil if the user has chosen a theme.
   private var assumedBackground: Brightness?
-  private var files = SessionFiles { ProcessInfo.processInfo.environment[$0] }
+  private var keeping: PlaceKeeping
   private var isOver = false
+  private var isProgressSaved: Bool = true
   /// The text that the user last copied. It is printed on exit, because the terminal may not allow clipboard access, and the dialog that
   /// shows the text wraps it across lines.
   private var copied: String?
@@ -36,10 +37,17 @@ struct ScreenLoop {
   var send: ((FaultCommand, inout ClusterScreen) -> Void)?
   private var pollResult = PollResult.same
 
-  init(model: ClusterScreen, setting: ScreenSetting, hasPlainMode: Bool = true) throws {
+  /// - Parameter copy: The file of a place to show instead of the model's.
+  init(model: ClusterScreen, setting: ScreenSetting, hasPlainMode: Bool = true, reopening copy: String? = nil) throws {
     library = setting.library
     theme = setting.theme
     application = model
+    keeping = PlaceKeeping(for: &application)
+    if let copy {
+      try TextFile.checkOrdinary(copy)
+      guard try keeping.reopen(copy, on: &application) else { throw Failure.unusable(ClusterScreen.damage(inCopy: copy)) }
+      application.closePlacesBehind()
+    }
     do {
       let environment = ProcessInfo.processInfo.environment
       terminal = try Terminal(theme: setting.theme, color: setting.options.color ?? .auto, wantsASCII: setting.options.ascii) {
@@ -81,13 +89,6 @@ struct ScreenLoop {
   /// How long the first frame may wait for the terminal to report its background colour. This timeout is too short for the user to notice,
   /// but about ten times as long as most terminals take to reply.
   private static var answerMilliseconds: Int { 150 }
-
-  /// Offers to resume a session that ended before the user could save it.
-  mutating func offerUnsavedSession() {
-    let environment = ProcessInfo.processInfo.environment
-    let paths = SessionFiles.adoptLeftoverSessions(environment: { environment[$0] })
-    if let newest = paths.first { application.offer(unsavedSession: newest, otherCount: paths.count - 1) }
-  }
 
   /// Runs until the user quits or a signal arrives. The terminal is always restored.
   mutating func run() throws {
@@ -131,27 +132,25 @@ struct ScreenLoop {
       performEffects()
       checkDestination()
       listWantedFolder()
-      let problem = files.problem
-      updateAutosave()
-      if files.problem != problem { isDirty = true }
+      if keepPlaces(after: event) { isDirty = true }
     }
     close()
     if let copied { try Output.line(copied) }
   }
 
-  /// Restores the terminal, and says what has become of the work that the user has neither saved nor discarded.
+  /// Restores the terminal, and says where the work is that the user has not saved.
   private mutating func close() {
-    updateAutosave()
+    keeping.write(&application, withCursor: true)
     terminal.close()
-    if let path = files.path { Output.error(Self.exitMessage(path)) }
-    if let problem = files.problem { Output.error("fastraft: your latest changes are not saved: \(problem)") }
+    if let path = keeping.newestPath { Output.error(Self.exitMessage(path)) }
+    if let problem = keeping.problem { Output.error("fastraft: your latest changes are not saved: \(problem)") }
   }
 
   private mutating func paint() { terminal.paint(application.frame(size: terminal.size, glyphs: terminal.glyphs)) }
 
   /// How long the loop may sleep. External events are polled often enough to appear immediate.
   private var wakeAfterMilliseconds: Int? {
-    let next = application.wakeAfterMilliseconds
+    let next = [application.wakeAfterMilliseconds, keeping.wakeAfterMilliseconds].compactMap { $0 }.min()
     return feed == nil ? next : min(next ?? 50, pollResult == .changedWithMorePending ? 1 : 50)
   }
 
@@ -170,20 +169,17 @@ struct ScreenLoop {
     application.list(UserPath.names(in: folder) { ProcessInfo.processInfo.environment[$0] }, in: folder)
   }
 
-  /// Updates the autosave file right away, so that a crash loses nothing.
-  private mutating func updateAutosave() {
-    let before = files.path
-    let update = application.takeAutosaveUpdate()
-    if update.leavesEarlierFiles { files.startAfresh() }
-    files.keep(branches: update.branches)
-    for write in update.writes { files.add(write.text, toBranch: write.branch, isWhole: write.isWhole) }
-    files.flush()
-    application.report(autosaveProblem: files.problem)
-    if files.path != before { terminal.setCrashMessage(files.path.map(Self.exitMessage) ?? "", ifFileExists: files.path ?? "") }
+  /// Returns whether the screen may have changed.
+  private mutating func keepPlaces(after event: TerminalEvent) -> Bool {
+    var isAfterKey = false
+    if case .key = event { isAfterKey = true }
+    guard keeping.follow(&application, isAfterKey: isAfterKey) else { return false }
+    terminal.setCrashMessage(keeping.newestPath.map(Self.exitMessage) ?? "", ifFileExists: keeping.newestPath ?? "")
+    return true
   }
 
   private static func exitMessage(_ path: String) -> String {
-    "fastraft: your session is saved in \(path); you can resume it at the next start"
+    "fastraft: your session is saved in \(path); you can reopen it at the next start"
   }
 
   /// The longest time that pending input can postpone a frame.
@@ -192,7 +188,10 @@ struct ScreenLoop {
   private mutating func performEffects() {
     for effect in application.takeEffects() {
       switch effect {
-      case .quit: isOver = true
+      case .quit:
+        keeping.write(&application, withCursor: true)
+        if let problem = keeping.problem { application.askToQuit(despite: problem) } else { isOver = true }
+      case .quitAnyway: isOver = true
       case .theme(let name):
         assumedBackground = nil
         use(theme: name)
@@ -206,7 +205,9 @@ struct ScreenLoop {
         // Merge with the file, because another instance may have saved progress in the meantime.
         var progress = LessonProgress(text: text)
         progress.add(LessonProgress(text: StateFile.lessons.read()))
-        application.report(isProgressSaved: StateFile.lessons.write(progress.text))
+        let isSaved = StateFile.lessons.write(progress.text)
+        if isProgressSaved && !isSaved { application.report(problem: "Your progress in the lessons could not be saved.") }
+        isProgressSaved = isSaved
       case .copy(let text):
         terminal.copy(base64: Data(text.utf8).base64EncodedString())
         copied = text
@@ -214,7 +215,7 @@ struct ScreenLoop {
       case .open(let path): open(path)
       }
     }
-    // A save can lead to another effect, such as quitting.
+    // Opening a place can lead to another effect, such as saving the progress.
     if !application.effects.isEmpty { performEffects() }
   }
 
@@ -243,6 +244,10 @@ struct ScreenLoop {
   private mutating func open(_ path: String) {
     do {
       try TextFile.checkOrdinary(path)
+      if PlaceKeeping.isCopy(path) {
+        try keeping.reopen(path, on: &application)
+        return
+      }
       let text = try TextFile.read(path, expected: "a scenario file or the name of a built-in scenario")
       try application.open(scenario: text, from: path)
     } catch { application.report(problem: "\(error)") }

@@ -1,3 +1,4 @@
+import Lessons
 import Platform
 import Presentation
 import Runs
@@ -49,6 +50,11 @@ struct ScreenSetting {
 }
 
 extension ScreenSetting {
+  func screen(for lesson: LessonPlayback, source: String) -> ClusterScreen {
+    ClusterScreen(
+      lesson: lesson, source: source, themeName: themeName, themeNames: library.names, isMouseOn: options.isMouseOn, keyMap: keyMap)
+  }
+
   func screen(for run: Run, title: String?) -> ClusterScreen {
     ClusterScreen(
       run: run, themeName: themeName, themeNames: library.names, isMouseOn: options.isMouseOn, keyMap: keyMap, scenarioTitle: title)

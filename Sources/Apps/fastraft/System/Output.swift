@@ -26,7 +26,7 @@ enum Output {
 
   private static func send(_ text: String) throws {
     if !SystemFile.write(text, to: STDOUT_FILENO) {
-      throw Failure.unusable("cannot write to standard output; it may be closed, or the disk may be full")
+      throw Failure.unusable("cannot write to standard output: \(SystemError(code: errno))")
     }
   }
 

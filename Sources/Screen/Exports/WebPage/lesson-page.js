@@ -20,11 +20,12 @@ function pictureAt(position) {
 const picturesOf = ([, positions]) => positions.map(pictureAt);
 const arrowsOf = (frame) => picturesOf(frame).find(({ arrows }) => arrows)?.arrows ?? [];
 
-// Paints a frame at a simulated time. `startOf` says where each arrow was when it was sent.
-function paintFrame(frame, time, startOf, isMoving) {
+// The pictures of a frame at a simulated time. `startOf` says where each arrow was when it was sent.
+function picturesAt(frame, time, startOf, isMoving) {
   const moved = (cluster) => ({ ...cluster, isMoving, arrows: cluster.arrows.map((arrow) => arrowAt(arrow, time, startOf(arrow))) });
-  paintStage(picturesOf(frame).map((picture) => (picture.arrows ? moved(picture) : picture)));
+  return picturesOf(frame).map((picture) => (picture.arrows ? moved(picture) : picture));
 }
+const picturesAtRest = ({ frames }) => picturesAt(frames.at(-1), frames.at(-1)[0], () => restingShare, false);
 
 // How long each frame but the last is shown.
 function durations(frames) {
@@ -42,8 +43,7 @@ function rest() {
   animation = null;
   // The stage gets the height that the text and the buttons leave.
   drawCard();
-  const last = data.pages[reading].frames.at(-1);
-  paintFrame(last, last[0], () => restingShare, false);
+  paintStage(picturesAtRest(data.pages[reading]));
 }
 
 function play() {
@@ -60,7 +60,7 @@ function play() {
     if (glide >= 1) return rest();
     const [time] = frames[position];
     const now = position < times.length ? time + ((frames[position + 1][0] - time) * elapsed) / times[position] : time;
-    return paintFrame(frames[position], now, ({ target }) => restingShare * (rested.has(target) ? 1 : glide), true);
+    return paintStage(picturesAt(frames[position], now, ({ target }) => restingShare * (rested.has(target) ? 1 : glide), true));
   };
   animation = setInterval(paint, 20);
   paint();
@@ -81,14 +81,18 @@ function drawVerdict(question, chosen) {
   return html("p", {}, mistake, explanation && `${explanation} `, span("verdict", `The answer: ${answer}.`));
 }
 
+const drawParagraphs = ({ paragraphs }) => paragraphs.map((text) => html(text.includes("\n") ? "pre" : "p", { dir: "auto" }, text));
+const drawNote = ({ note }) => note && html("p", { class: "note", dir: "auto" }, `Note: ${note}`);
+
 function drawCard() {
   const page = data.pages[reading];
   document.body.classList.toggle("without-pictures", picturesOf(page.frames.at(-1)).length === 0);
   // The text of an answer waits for the movement that shows it.
   const text = page.reveals && animation !== null ? html("p", {}, "Watch what happens.") : [
     page.reveals && drawVerdict(data.pages[reading - 1].question, answers[reading - 1]),
-    page.paragraphs.map((paragraph) => html(paragraph.includes("\n") ? "pre" : "p", { dir: "auto" }, paragraph)),
+    drawParagraphs(page),
     page.question && drawQuestion(page.question, answers[reading]),
+    drawNote(page),
   ];
   show(element("#card"), html("h2", { dir: "auto" }, page.title), text);
   const isLast = reading === data.pages.length - 1;
@@ -96,6 +100,35 @@ function drawCard() {
   const dots = data.pages.map(({ title }, position) => html("a", { href: `#page=${position + 1}`, title, class: position <= reading ? "read" : "" }));
   show(element("#pages"), dots, html("small", {}, `${reading + 1} of ${data.pages.length}`));
 }
+
+function drawSheet(page, position, inks) {
+  const box = { x: 0, y: 0, width: 960, height: 360 };
+  const picture = svg("svg", { class: "scene", viewBox: `0 0 ${box.width} ${box.height}` });
+  const pictures = picturesAtRest(page);
+  const painter = Object.assign(new ScenePainter(picture), { inks });
+  if (pictures.length > 0) painter.paint([{ box, pictures, size: ScenePainter.textSize(box) }]);
+  const options = page.question?.options.map(([text], option) => html("p", {}, `${letters[option] ?? ""})  ${text}`));
+  return html("article", {},
+    html("h2", { dir: "auto" }, `${position + 1}. ${page.title}`),
+    pictures.length > 0 && picture,
+    page.reveals && drawVerdict(data.pages[position - 1].question),
+    drawParagraphs(page),
+    page.question && [html("p", { class: "bold" }, page.question.text), options],
+    drawNote(page));
+}
+
+// Paper gets every page, in the light colours. They are painted only when needed, because a lecture may have hundreds.
+let themeOnScreen;
+window.addEventListener("beforeprint", () => {
+  themeOnScreen = document.documentElement.dataset.theme;
+  document.documentElement.dataset.theme = "light";
+  const inks = currentInks();
+  show(element("#handout"), data.pages.map((page, position) => drawSheet(page, position, inks)));
+});
+window.addEventListener("afterprint", () => {
+  document.documentElement.dataset.theme = themeOnScreen;
+  show(element("#handout"));
+});
 
 function turnTo(position, arrive) {
   reading = Math.max(0, Math.min(position, data.pages.length - 1));

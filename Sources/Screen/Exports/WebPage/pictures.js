@@ -118,13 +118,17 @@ const inkNames = {
   "term-7": "term-7", "term-8": "term-8",
 };
 
+function currentInks() {
+  const style = getComputedStyle(document.documentElement);
+  return Object.fromEntries(Object.entries(inkNames).map(([ink, name]) => [ink, style.getPropertyValue(`--${name}`).trim()]));
+}
+
 // Returns a function that paints pictures in an SVG element, at the element's size.
 function stageIn(root) {
   const painter = new ScenePainter(root);
   let pictures = [];
   const paint = () => {
-    const style = getComputedStyle(document.documentElement);
-    painter.inks = Object.fromEntries(Object.entries(inkNames).map(([ink, name]) => [ink, style.getPropertyValue(`--${name}`).trim()]));
+    painter.inks = currentInks();
     const { width, height } = root.getBoundingClientRect();
     const size = Number(root.dataset.textSize) || ScenePainter.textSize({ width, height });
     painter.paint(pictures.length > 0 ? [{ box: { x: 0, y: 0, width, height }, pictures, size }] : []);

@@ -113,12 +113,13 @@ struct OpenPanes: Sendable {
     focus.pane = .messages
   }
 
-  /// Dismisses the welcome, except for a look at the help. Returns nil if the key is not one of its choices.
+  /// Answers a choice of the welcome, which stays for the user's return. Any other key but the help's dismisses it, and gives nil.
   mutating func leaveWelcome(by key: KeyEvent, in session: Session) -> [ScreenAction]? {
     guard focus.showsWelcome, key.isTyped, session.keys.action(for: key, in: focus.pane) != .help else { return nil }
+    if key == .enter, let place = session.preferences.earlierPlaces.first { return [.ask(.open(path: place.path))] }
+    if let command = WelcomePanel.command(for: key, keys: session.keys) { return [.lines([command])] }
     focus.showsWelcome = false
-    if key == .enter, let path = session.preferences.savedRun { return [.ask(.open(path: path))] }
-    return WelcomePanel.command(for: key, keys: session.keys).map { [.lines([$0])] }
+    return nil
   }
 
   /// Returns nil if the focused pane leaves the key to the global table.
@@ -150,12 +151,10 @@ struct OpenPanes: Sendable {
     return views.isEmpty ? nil : [.clearNotice, .focus(session.source.traits.panes[0])]
   }
 
-  /// Quits, with a confirmation if there are unsaved changes. Esc never quits.
-  ///
-  /// - Parameter isStillClosing: Whether the user has kept pressing the key since it closed a dialog, which is no decision to quit.
-  func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
-    if key == .escape { return focus.pane == .messages ? [.clearNotice, .focus(.cluster)] : [.clearNotice] }
-    return [session.confirmingLoss(nil, ignoresQuitKey: isStillClosing)]
+  /// Closes the place, except with Esc.
+  func leave(by key: KeyEvent) -> [ScreenAction] {
+    guard key == .escape else { return [.closePlace] }
+    return focus.pane == .messages ? [.clearNotice, .focus(.cluster)] : [.clearNotice]
   }
 
   /// Answers a key that is bound to nothing in the focused pane.

@@ -1,5 +1,6 @@
 import Lessons
 import Runs
+import TextFormats
 
 /// The user's choices, which carry over when another scenario or lesson is opened.
 struct Preferences: Sendable {
@@ -15,12 +16,8 @@ struct Preferences: Sendable {
   var isHosted: Bool = false
   /// Whether the web page shows free play on its stage, rather than in all the panes.
   var prefersStage: Bool = false
-  /// The path of the run that the user saved last.
-  var savedRun: String?
-  /// False if the progress in the lessons could not be written.
-  var isProgressSaved: Bool = true
-
-  var savedRunName: String? {
-    savedRun?.utf8.split(separator: UInt8(ascii: "/")).last.map { String(decoding: $0, as: UTF8.self) }
-  }
+  /// The work that the first screen and the contents offer, the newest first.
+  var earlierPlaces: [EarlierPlace] = []
+  /// A longer run could not be opened from its file.
+  var eventCountMax: Int = InputLimits.events
 }

@@ -36,8 +36,8 @@ struct Presenter: Hashable, Sendable {
 
   var viewer: ViewerTraits { isOn ? .audience : .user }
 
-  func wayBack(in session: Session) -> [KeyHintSpec] {
-    guard let wayBackLabel, session.script != nil else { return [] }
+  var wayBack: [KeyHintSpec] {
+    guard let wayBackLabel else { return [] }
     return [KeyHintSpec(.present, label: wayBackLabel)]
   }
 
@@ -92,10 +92,11 @@ struct Presenter: Hashable, Sendable {
 
 extension Presenter {
   /// Draws the recent keys and the autoplay status.
-  func draw(in rect: Rect, on canvas: inout Canvas, _ autoplay: Autoplay) {
+  func draw(in rect: Rect, on canvas: inout Canvas, _ autoplay: Autoplay, wayBack: KeyHintSpec?) {
+    let keyHints = (wayBack.map { [$0] } ?? Array(Self.keyHints.prefix(1))) + Self.keyHints.dropFirst()
     let glyphs = canvas.glyphs
     canvas.buffer.fill(rect, surface: .keyHint)
-    let hints = canvas.hints(Self.keyHints).map { $0.text }.joined(separator: Self.hintSeparator)
+    let hints = canvas.hints(keyHints).map { $0.text }.joined(separator: Self.hintSeparator)
     let state = state(of: autoplay, canvas.keys) ?? hints
     let room = rect.width - 3 - glyphs.show(state).columns
     var text = StyledText()
@@ -109,7 +110,7 @@ extension Presenter {
     canvas.buffer.write(keys, row: 0, column: 1, in: rect)
     canvas.buffer.write(glyphs.show(StyledText(state, .keyHint)), row: 0, aligned: .right, in: rect.columns(0, count: rect.width - 1))
     let statePlace = rect.columns(max(rect.width - state.columns - 1, 0))
-    guard autoplay.isOn else { return canvas.hitHints(Self.keyHints, separator: Self.hintSeparator, at: statePlace.origin) }
+    guard autoplay.isOn else { return canvas.hitHints(keyHints, separator: Self.hintSeparator, at: statePlace.origin) }
     canvas.hit(statePlace, .action(.playPause))
   }
 

@@ -1,6 +1,7 @@
 import Raft
 import Runs
 import Simulation
+import TextFormats
 
 /// Runs a long `load`, `play`, `step`, `tick` or `wait`.
 struct CommandJob: Job {
@@ -43,6 +44,9 @@ struct SaveJob: Job {
 
   mutating func advance() -> [ScreenAction]? {
     guard writer.advance(eventCount: LongCommand.eventsPerPiece) else { return nil }
+    guard writer.event <= InputLimits.events else {
+      return [.problem("Not saved, because a file with more than \(InputLimits.events) events could not be opened again.")]
+    }
     let text = writer.finish()
     do { try Scenario.checkSaved(text, file: path) } catch { return [.problem(error.message)] }
     return [.saveRun(path: path, text: text)]

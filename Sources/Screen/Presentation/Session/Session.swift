@@ -17,8 +17,8 @@ struct Session: Sendable {
   var origin: RunSource?
   /// The captions of the scenario that the run was made from.
   var script: ScenarioScript?
-  /// Whether the user's actions are work that leaving would lose.
-  var countsChanges: Bool = true
+  /// The text of the open lesson, unless it is in the course.
+  var lessonSource: String = ""
   /// Whether messages have the Raft paper's names until the user chooses others.
   var prefersPaperNames: Bool = false
   var progress = LessonProgress()
@@ -35,8 +35,8 @@ struct Session: Sendable {
   var notice: Notice?
   /// A warning about the whole run, shown whenever there is no other notice.
   let standingNotice: Notice?
-  /// Why unsaved work would not survive a crash. It too is shown whenever there is no other notice.
-  var autosaveWarning: Notice?
+  /// Why the copy of a place could not be written. It too is shown whenever there is no other notice.
+  var copyWarning: Notice?
   var preferences: Preferences
   var presenter = Presenter()
 
@@ -64,8 +64,7 @@ struct Session: Sendable {
   var cursor: Int { bookmark.event }
   var keys: KeyMap { preferences.keyMap }
 
-  /// How many changes leaving would lose.
-  var unsavedCount: Int { countsChanges ? content.simulation?.autosave.unsavedCount ?? 0 : 0 }
+  var isChanged: Bool { content.simulation?.isChanged == true }
 
   /// A stage defaults to the Raft paper's names for messages, which readers are more likely to know.
   var names: MessageNames {
@@ -76,7 +75,7 @@ struct Session: Sendable {
   /// An audience is not shown the commands behind the keys.
   var shownNotice: Notice? {
     let isHidden = !presenter.viewer.echoesCommands && notice?.kind == .command
-    return (isHidden ? nil : notice) ?? autosaveWarning ?? standingNotice
+    return (isHidden ? nil : notice) ?? copyWarning ?? standingNotice
   }
 
   /// The session as it is drawn: while a step is animated, with the run as it was before the step.
@@ -86,18 +85,13 @@ struct Session: Sendable {
     return shown
   }
 
-  /// Takes over the user's settings and progress from the session that this one replaces.
+  /// Takes over the user's settings and progress from the session that was shown before.
   mutating func inheritSettings(from earlier: Session) {
-    presenter = earlier.presenter
+    copyWarning = earlier.copyWarning
     playback.isAnimated = earlier.playback.isAnimated
     preferences = earlier.preferences
     progress.add(earlier.progress)
-    hasNewProgress = hasNewProgress || earlier.hasNewProgress
-  }
-
-  mutating func takeAutosaveUpdate() -> AutosaveUpdate {
-    guard countsChanges else { return AutosaveUpdate() }
-    return content.simulation?.lend { $0.autosave.takeUpdate(of: $0.run) } ?? AutosaveUpdate()
+    hasNewProgress = earlier.hasNewProgress
   }
 
   mutating func changeNames() -> [ScreenAction] {
@@ -126,7 +120,8 @@ struct Session: Sendable {
     context.ui.prefersNames = preferences.messageNames != nil
     context.ui.title = title
     context.ui.lessonProgress = progress
-    context.ui.savedRunName = preferences.savedRunName
+    context.earlierPlaces = preferences.earlierPlaces
+    context.ui.newestPlace = preferences.earlierPlaces.first?.label
     context.ui.viewer = presenter.viewer
     context.ui.isPlaying = playback.isRunning || playback.autoplay.isOn
     context.ui.isAnimated = playback.isAnimated

@@ -26,14 +26,8 @@ extension ClusterScreen {
     set { session.preferences.themeNames = newValue }
   }
 
-  /// The path of the run that the user saved last, which the first screen offers.
-  package var savedRun: String? {
-    get { session.preferences.savedRun }
-    set { session.preferences.savedRun = newValue }
-  }
-
   /// Whether the file that is being written is the run itself.
-  package var isSavingRun: Bool { session.content.simulation?.autosave.saving != nil }
+  package var isSavingRun: Bool { session.content.simulation?.saving != nil }
   /// Whether the pictures have a card: in a lesson, and in the web page also in a talk.
   package var hasCard: Bool { traits.hasCard }
   package var hasPlayButtons: Bool { traits.hasPlayButtons }
@@ -41,17 +35,11 @@ extension ClusterScreen {
   /// The lesson or scenario of the course that is open, if any.
   package var origin: RunSource? { session.origin }
   package var showsWelcome: Bool { panes.focus.showsWelcome }
-  package var unsavedCount: Int { session.unsavedCount }
 
   /// The branch of a simulation or the run of a trace, and the current event in it.
   package var position: (branch: Int, event: Int) {
     get { (session.bookmark.branch, cursor) }
     set { perform([.go(to: Bookmark(branch: newValue.branch, event: newValue.event)), .showNewest]) }
-  }
-
-  /// Emits an effect that will replace the run, after asking the user if there are unsaved changes.
-  package mutating func askBeforeLeaving(for effect: ScreenEffect) {
-    perform([.interrupt, session.confirmingLoss(.ask(effect))])
   }
 
   /// Performs an action of the main screen, whatever dialog is open. The name is the one in the configuration file.

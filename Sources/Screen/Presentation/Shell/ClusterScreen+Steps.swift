@@ -10,9 +10,11 @@ extension ClusterScreen {
     var step = ModeStep(
       start: start.place, wasOnSlide: before.isOnSlide, exercise: exercise, runBefore: exercise == nil ? nil : session.run)
     let runNumber = replacementCount
+    let nearLimit = session.simulationNearLimit(mayEndJob: hasJob)
     if !isCovered { input.filePrompt = nil }
     if stack.isEmpty { input.replaceableFile = nil }
     let result = act(&self)
+    if let nearLimit, replacementCount == runNumber { perform(session.stopAtLimit(returningTo: nearLimit)) }
     let after = modeContext
     session.endStep(isPageMoving: after.rules.page?.isMoving == true)
     step.isSameRun = replacementCount == runNumber

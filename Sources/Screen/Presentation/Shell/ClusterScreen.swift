@@ -13,6 +13,9 @@ package struct ClusterScreen: Sendable {
   /// The open dialogs. The last one is on top and receives key presses.
   var stack: [AnyDialog] = []
   var input = InputState()
+  var places = PlaceStack()
+  var keeper = PlaceKeeper()
+  var lecture: Lecture?
   @Boxed var cache = FrameCache()
   /// Whether the frame is for a file rather than for the user.
   var isExported: Bool = false
@@ -20,7 +23,7 @@ package struct ClusterScreen: Sendable {
   var exportWarning: String?
   /// The side effects that the executable has not yet collected, oldest first.
   package internal(set) var effects: [ScreenEffect] = []
-  /// How many times the run has been replaced by another.
+  /// How many times another place has come onto the screen.
   package internal(set) var replacementCount: Int = 0
 
   /// Whether a dialog or a mode is in front of the user's run.
@@ -74,27 +77,11 @@ package struct ClusterScreen: Sendable {
     stack[stack.count - 1] = AnyDialog(prompt)
   }
 
-  package mutating func takeAutosaveUpdate() -> AutosaveUpdate { session.takeAutosaveUpdate() }
-
-  /// Says why the autosave files are not up to date, or with nil that they are.
-  package mutating func report(autosaveProblem problem: String?) {
-    let warning = problem.map { Notice(text: "Autosave failed: \($0). Use :save FILE to keep your work.", kind: .problem) }
-    guard warning?.text != session.autosaveWarning?.text else { return }
-    if session.notice?.text == session.autosaveWarning?.text || warning != nil { session.notice = warning }
-    session.autosaveWarning = warning
-  }
-
-  package mutating func report(isProgressSaved: Bool) { session.preferences.isProgressSaved = isProgressSaved }
-
-  package mutating func offer(unsavedSession path: String, otherCount: Int = 0) {
-    dispatch(Autosave.offerToResume(from: path, otherCount: otherCount))
-  }
-
   package mutating func askToReplace(file path: String, with text: String) {
     // Nothing is being saved unless the user agrees.
     let replacing: [ScreenAction] =
       isSavingRun ? [.allowReplacing(path), .saveRun(path: path, text: text)] : [.ask(.replace(path: path, text: text))]
-    session.content.simulation?.autosave.saving = nil
+    session.content.simulation?.saving = nil
     open(ConfirmationOverlay(replacing: path, by: replacing))
   }
 
@@ -115,15 +102,14 @@ package struct ClusterScreen: Sendable {
 
   /// Reports that an effect failed.
   package mutating func report(problem: String) {
-    session.content.simulation?.autosave.saving = nil
+    session.content.simulation?.saving = nil
     perform([.problem(problem)] + input.retryFilePrompt(after: problem))
   }
 
   /// Reports that an effect succeeded.
   package mutating func report(_ information: String) {
-    let prompt = input.filePrompt.take()?.unwrapped(as: PromptOverlay.self)
-    let hasSavedRun = session.content.simulation?.lend { $0.autosave.finishSaving(of: $0.run) } ?? false
-    if hasSavedRun { perform(prompt?.onceSaved ?? []) }
+    input.filePrompt = nil
+    session.content.simulation?.lend { $0.saved = $0.saving.take() ?? $0.saved }
     dispatch(exportWarning.take().map { .problem("saved, but \($0)") } ?? .inform(information))
   }
 }

@@ -22,8 +22,6 @@ package struct Branch: Hashable, Sendable {
   /// The milestones that are faults or repairs. Each request's result asks about them, and must not read the others.
   var ownFaultsAndRepairs: [Milestone] = []
 
-  /// The events after the fork whose input was impossible, in order.
-  var rejectedEvents: [Int] = []
   /// One for each of the inputs.
   var ownTimings = PagedArray<EventTiming>()
   var ownActions: [RunAction] = []

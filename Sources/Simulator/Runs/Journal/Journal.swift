@@ -68,12 +68,6 @@ struct Journal: Hashable, Sendable {
     return tops
   }
 
-  func rejectedEvents(on branch: Branch.ID) -> [Int] {
-    let line = branches[branch]
-    guard let parent = line.parent else { return line.rejectedEvents }
-    return rejectedEvents(on: parent).filter { $0 <= line.forkEvent } + line.rejectedEvents
-  }
-
   func timings(on branch: Branch.ID) -> [EventTiming] {
     let line = branches[branch]
     guard let parent = line.parent else { return Array(line.ownTimings) }
@@ -97,16 +91,13 @@ struct Journal: Hashable, Sendable {
   /// Applies an input to the state at the end of a branch, and notes what would otherwise take a replay to find out.
   mutating func append(_ input: Input, to branch: Branch.ID, applyingTo state: inout Cluster) -> EventRecord {
     let timing = EventTiming(of: input, after: state)
-    let action = timing.isAutomatic || input.isRecordedStep ? nil : RunAction(input, after: state)
+    var action = timing.isAutomatic || input.isRecordedStep ? nil : RunAction(input, after: state)
     let record = state.apply(input)
     branches[branch].inputs.append(input)
     branches[branch].ownTimings.append(timing)
     let event = branches[branch].eventCount
-    if case .impossible? = record.facts.first {
-      branches[branch].rejectedEvents.append(event)
-    } else if let action {
-      branches[branch].ownActions.append(action)
-    }
+    if case .impossible? = record.facts.first { action = nil }
+    if let action { branches[branch].ownActions.append(action) }
     if record.developments.isEmpty { return record }
     branches[branch].ownOccurrences += Occurrence.all(in: record, leadingTo: state)
     for development in record.developments {

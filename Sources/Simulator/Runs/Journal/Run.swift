@@ -27,6 +27,8 @@ package struct Run: Sendable {
   /// Where and when the last `wait` ended. The clock itself stands at the last event.
   var waitEnd: (place: Bookmark, time: UInt64)?
   var breakpoint = Breakpoint()
+  /// The user's captions. A key names the branch that stores the event.
+  package var captions: [Bookmark: EventCaption] = [:]
   private(set) var journal = Journal()
   private var checkpoints: Checkpoints
   private var window = RecordWindow()
@@ -138,12 +140,19 @@ extension Run {
   }
 
   /// How many of the current branch's first events it has from the main branch.
-  package var eventCountFromMain: Int {
-    var count = eventCount
-    var line = branches[branch]
-    while line.id != 0 {
-      count = min(count, line.forkEvent)
-      line = branches[line.parent ?? 0]
+  package var eventCountFromMain: Int { eventCount(sharedWith: 0) }
+
+  /// How many first events the current branch has in common with another.
+  package func eventCount(sharedWith other: Branch.ID) -> Int {
+    var count = min(eventCount, branches[other].eventCount)
+    var own = branches[branch]
+    var theirs = branches[other]
+    while own.id != theirs.id {
+      // A branch is younger than its parent.
+      if own.id < theirs.id { swap(&own, &theirs) }
+      guard let parent = own.parent else { return 0 }
+      count = min(count, own.forkEvent)
+      own = branches[parent]
     }
     return count
   }
@@ -300,17 +309,6 @@ extension Run {
   }
 
   package func input(of event: Int) -> Input? { journal.input(of: event, on: branch) }
-
-  /// The number of events up to the cursor, without those that the simulation rejected.
-  var acceptedEventCount: Int { cursor - journal.rejectedEvents(on: branch).count { $0 <= cursor } }
-
-  /// Visits the inputs of the branch after an event, without those that the simulation rejected. It needs no replay.
-  func forEachAcceptedInput(after event: Int, _ visit: (Input) -> Void) {
-    let rejected = Set(journal.rejectedEvents(on: branch))
-    for number in stride(from: event + 1, through: eventCount, by: 1) where !rejected.contains(number) {
-      if let input = input(of: number) { visit(input) }
-    }
-  }
 }
 
 extension Run {

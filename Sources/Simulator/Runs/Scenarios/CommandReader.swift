@@ -46,7 +46,12 @@ package struct CommandReader {
   /// The warnings for the whole file, sorted by line. For a recorded run, warnings about the values named in expectations are omitted,
   /// because the run's proposals do not appear as commands in the file.
   package var warnings: [FileWarning] {
-    (lineWarnings + givenWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line }
+    (lineWarnings + timeWarnings + givenWarnings + (settings.isRecorded ? [] : values.warnings)).sorted { $0.line < $1.line }
+  }
+
+  private var timeWarnings: [FileWarning] {
+    guard let settingsLine, let reading = ScenarioSettings.readingOfBareTimes(in: settingWords) else { return [] }
+    return [FileWarning(line: settingsLine, message: reading)]
   }
 
   private var givenWarnings: [FileWarning] {

@@ -36,6 +36,7 @@ extension Scenario {
     var reader = CommandReader()
     var steps: [Step] = []
     var scriptLines = ScriptLines()
+    scriptLines.source = text
     for (number, line) in zip(1..., lines) {
       do throws(CommandSyntaxError) { steps += try read(line, number: number, with: &reader, &scriptLines) } catch {
         throw ScenarioError(file: file, line: number, problem: error)
@@ -54,6 +55,10 @@ extension Scenario {
   private static func read(
     _ line: String, number: Int, with reader: inout CommandReader, _ scriptLines: inout ScriptLines
   ) throws(CommandSyntaxError) -> [Step] {
+    if let caption = CaptionLine(line) {
+      try scriptLines.add(caption, line: number, step: reader.commandCount)
+      return []
+    }
     let steps: [Step]
     do throws(CommandSyntaxError) { steps = try reader.read(line, number: number) } catch {
       guard error.isUnknownCommand, try scriptLines.add(show: line, number: number, step: reader.commandCount) else { throw error }

@@ -46,6 +46,7 @@ package struct ScenarioRunner: Sendable {
   package mutating func advance() -> ScenarioOutcome? {
     if let outcome { return outcome }
     guard next < scenario.steps.count else {
+      run.captions = scenario.scriptLines.captions(eventCounts: eventCounts)
       outcome = .passed(eventCount: run.cursor, expectationCount: expectationCount)
       return outcome
     }
@@ -121,6 +122,7 @@ package struct ScenarioRunner: Sendable {
 
   private mutating func fail(_ step: Scenario.Step, _ message: String) -> ScenarioOutcome {
     let failed = ScenarioOutcome.failed(ScenarioFailure(file: file, line: step.line, message: message, event: run.cursor))
+    run.captions = scenario.scriptLines.captions(eventCounts: eventCounts)
     outcome = failed
     return failed
   }

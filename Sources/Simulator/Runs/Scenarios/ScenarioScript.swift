@@ -6,7 +6,12 @@ package struct ScenarioScript: Hashable, Sendable {
   package struct Caption: Hashable, Sendable {
     package var heading: String
     /// Each item of a list is a paragraph.
-    package var paragraphs: [String] = []
+    package var paragraphs: [String]
+
+    package init(heading: String, paragraphs: [String] = []) {
+      self.heading = heading
+      self.paragraphs = paragraphs
+    }
   }
 
   package struct Cue: Hashable, Sendable {
@@ -55,9 +60,13 @@ package struct ScenarioScript: Hashable, Sendable {
   package var warnings: [FileWarning] = []
   /// Nil unless the talk is about a rule.
   package var rulePart: RulePart?
+  /// Whether the file has `caption` lines. The run holds those captions.
+  package var hasCaptionLines: Bool = false
+  /// The text of the file. It is empty for the repetition of a talk about a rule.
+  package var source: String = ""
 
-  package var hasCaptions: Bool { cues.contains { !$0.isExhibit } }
+  package var hasCaptions: Bool { hasCaptionLines || cues.contains { !$0.isExhibit } }
 
   /// Whether the scenario was written as a talk, so that it opens in presenter mode.
-  package var isTalk: Bool { rulePart != nil || cues.contains { $0.isExhibit } }
+  package var isTalk: Bool { hasCaptionLines || rulePart != nil || cues.contains { $0.isExhibit } }
 }

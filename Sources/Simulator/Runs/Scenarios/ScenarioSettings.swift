@@ -151,6 +151,13 @@ package enum ScenarioSettings {
     return settings
   }
 
+  /// Says how the times of a valid cluster line were read. Nil if each has a unit.
+  static func readingOfBareTimes(in words: [Token]) -> String? {
+    guard (try? parse(words, requiresUnits: true)) == nil, let settings = try? parse(words) else { return nil }
+    let times = all.filter { $0.usage.contains(text: "=TIME") }.compactMap { $0.text(settings) }
+    return "a time without a unit is in microseconds" + (times.isEmpty ? "" : ", which gives " + times.joined(separator: " "))
+  }
+
   private static func validate(_ settings: ClusterSettings) throws(CommandSyntaxError) {
     if settings.electionTicks <= settings.heartbeatTicks {
       throw CommandSyntaxError(
@@ -246,7 +253,12 @@ extension ClusterOption {
         let expected: String = "\(range.lowerBound) to \(range.upperBound) microseconds, or a unit as in \(name)=80ms"
         set(&settings, try reader.duration(expected, unit: 1, in: range))
       },
-      text: { get($0) != usual ? "\(name)=\(get($0))" : nil })
+      text: { get($0) != usual ? "\(name)=\(withUnit(get($0)))" : nil })
+  }
+
+  private static func withUnit(_ microseconds: UInt64) -> String {
+    if microseconds == 0 { return "0" }
+    return microseconds.isMultiple(of: 1000) ? "\(microseconds / 1000)ms" : "\(microseconds)us"
   }
 
   /// It is never written, because its meaning may grow: the settings that it stands for are written instead.
@@ -302,7 +314,7 @@ extension ClusterOption {
     },
     text: { settings in
       let latencies: [UInt64] = settings.latencyMatrix.enumerated().flatMap { $1.prefix($0) }
-      return latencies.isEmpty ? nil : "round-trips=" + latencies.map { "\(2 * $0)" }.joined(separator: ",")
+      return latencies.isEmpty ? nil : "round-trips=" + latencies.map { withUnit(2 * $0) }.joined(separator: ",")
     })
 
   fileprivate static let mutants = ClusterOption(

@@ -7,6 +7,7 @@ struct ScriptLines: Hashable, Sendable {
     case caption(ScenarioScript.Caption)
     case show(Exhibit)
     case ruleOn(ScenarioScript.Caption)
+    case own(CaptionLine)
     case savedPosition
     case autosavedCursor(Int)
   }
@@ -24,6 +25,8 @@ struct ScriptLines: Hashable, Sendable {
   /// The words that can follow `show`.
   static let showWords: [String] = Exhibit.allCases.map { $0.rawValue } + [ruleOnWord]
 
+  /// The text of the whole file.
+  var source: String = ""
   private var lines: [Line] = []
   /// Whether these are the lines of a repetition with the rule on.
   private var hasRuleOn: Bool = false
@@ -61,6 +64,26 @@ struct ScriptLines: Hashable, Sendable {
       caption.paragraphs[caption.paragraphs.count - 1] += " " + comment.text
     }
     lines[lines.count - 1].content = .caption(caption)
+  }
+
+  mutating func add(_ caption: CaptionLine, line number: Int, step: Int) throws(CommandSyntaxError) {
+    if caption.text.isEmpty { throw CommandSyntaxError("the \(caption.part.rawValue) is empty", expected: "its text on the same line") }
+    if let problem = caption.lengthProblem { throw problem }
+    lines.append(Line(number: number, step: step, content: .own(caption)))
+  }
+
+  /// The captions and notes of the steps that have been run. Several lines about one event are joined.
+  ///
+  /// - Parameter eventCounts: The number of events after each of those steps.
+  func captions(eventCounts: [Int]) -> [Bookmark: EventCaption] {
+    var captions: [Bookmark: EventCaption] = [:]
+    for line in lines where line.step <= eventCounts.count {
+      guard case .own(let own) = line.content else { continue }
+      let place = Bookmark(branch: 0, event: line.step == 0 ? 0 : eventCounts[line.step - 1])
+      let earlier = captions[place]?[own.part] ?? ""
+      captions[place, default: EventCaption()][own.part] = earlier.isEmpty ? own.text : earlier + " " + own.text
+    }
+    return captions
   }
 
   private mutating func warn(about command: CommentLine, line: Int) {
@@ -141,7 +164,7 @@ struct ScriptLines: Hashable, Sendable {
   func script(of scenario: Scenario, eventCounts: [Int], file: String) -> ScenarioScript {
     let steps = scenario.steps
     var script = ScenarioScript(title: ScenarioScript.Caption(heading: file), eventCount: eventCounts.last ?? 0)
-    script.warnings = warnings
+    script.source = source
     script.rulePart = hasRuleOn ? .on : repetition(of: scenario).map { .off(repetition: $0) }
     script.steps = zip(steps, eventCounts).map { ScenarioScript.Step(command: $0.command, lastEvent: $1) }
     for (position, line) in lines.enumerated() {
@@ -155,10 +178,13 @@ struct ScriptLines: Hashable, Sendable {
           ScenarioScript.Cue(kind: precedesExpectation ? .observation(caption) : .caption(caption), event: event, step: next))
       case .show(let exhibit): script.cues.append(ScenarioScript.Cue(kind: .show(exhibit), event: event, step: next))
       case .ruleOn(let caption): script.cues.append(ScenarioScript.Cue(kind: .ruleOn(caption), event: event, step: next))
+      case .own(let own): if own.part == .caption { script.hasCaptionLines = true }
       case .savedPosition: script.savedEvent = event
       case .autosavedCursor(let cursor): if next == steps.count { script.savedEvent = cursor }
       }
     }
+    // Beside caption lines, a comment is only a comment.
+    if !script.hasCaptionLines { script.warnings = warnings }
     if script.savedEvent == nil && script.title.heading == AutosaveFormat.title { script.savedEvent = script.eventCount }
     return script
   }

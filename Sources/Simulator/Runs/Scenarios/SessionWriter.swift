@@ -8,6 +8,8 @@ package struct SessionWriter: Sendable {
   private var finder: CommandFinder
   private let savedEvent: Int
   private var isPositionMarked: Bool
+  /// Those that have not been written yet.
+  private var captions: ArraySlice<(event: Int, caption: EventCaption)>
   /// Nil once its condition has been written.
   private var shrinking: Revision?
   /// The expectations that have been written since the last event.
@@ -24,17 +26,21 @@ package struct SessionWriter: Sendable {
   init(_ run: Run, comments: [String]) {
     lines = comments + [run.settings.header]
     finder = CommandFinder(run)
-    savedEvent = run.cursor
-    isPositionMarked = run.eventCount == 0
+    // A talk opens on its first slide.
+    let isTalk = !run.captionedEvents.isEmpty
+    savedEvent = isTalk ? 0 : run.cursor
+    isPositionMarked = isTalk || run.eventCount == 0
+    captions = run.branchCaptions[...]
     shrinking = run.shrinking
     watched = run.watched
+    writeCaptions()
   }
 
   /// The last event that has been written.
   package var event: Int { finder.replay.cursor }
 
   /// The events at which a command must end.
-  private var stops: [Int] { [savedEvent, shrinking?.lastEvent ?? savedEvent] }
+  private var stops: [Int] { [savedEvent, shrinking?.lastEvent ?? savedEvent, captions.first?.event ?? savedEvent] }
 
   mutating func write(_ step: ScenarioScript.Step) {
     if step.command.verb.name == Command.watch.name {
@@ -49,6 +55,14 @@ package struct SessionWriter: Sendable {
     finder.skip(to: step.lastEvent)
     if event > start { followsRewrite = false }
     write(step.command, after: start)
+    writeCaptions()
+  }
+
+  private mutating func writeCaptions() {
+    while let next = captions.first, next.event <= event {
+      lines += next.caption.lines + [""]
+      captions.removeFirst()
+    }
   }
 
   /// Writes whole commands for at least so many events, and returns whether that was all.
@@ -70,6 +84,7 @@ package struct SessionWriter: Sendable {
       let start = event
       let stop = stops.filter { $0 > start }.reduce(last, min)
       if let command = finder.nextCommand(through: stop, mayWait: !followsWait) { write(command, after: start) }
+      writeCaptions()
     }
     followsRewrite = true
   }

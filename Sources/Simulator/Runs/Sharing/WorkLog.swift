@@ -7,7 +7,7 @@ import TextFormats
 /// It starts with the `cluster` line and any `given` lines. `+ BRANCH EVENT` forks a branch, `@ BRANCH` returns to the end of one, and
 /// `= BRANCH NAME` names one. `? CONDITION` sets the watch, and `? off` clears it.
 /// `* SETTINGS` starts a branch afresh. Every other line is an input, encoded as in a share token.
-package struct WorkLog {
+package struct WorkLog: Sendable {
   private struct Written {
     var eventCount: Int
     var name: String?

@@ -46,6 +46,8 @@ package struct LessonStop: Hashable, Sendable {
   package var exhibit: Exhibit?
   /// What happened in the movement of a talk's slide.
   package var news: News?
+  /// What only the speaker of a talk reads.
+  package var note: String = ""
 }
 
 extension LessonStop {

@@ -64,7 +64,7 @@ import Testing
   @Test("d reruns the race with message loss, and says which lane had to retry")
   func lossyRace() throws {
     let driver = try ScreenDriver()
-    driver.type("FpLPLd")
+    driver.type("Fp\nLPLd")
     #expect(shows(driver, "race restarted: the network drops 5% of messages"))
     #expect(shows(driver, "loss: 5%"))
     driver.type("ddL")
@@ -97,53 +97,5 @@ import Testing
     driver.press(.enter)
     driver.type("7lY")
     for text in ["33.2   S1  commits ‘x’ at index 2", "needed)", "Rule R5 "] { #expect(driver.picture(80, 40).contains(text)) }
-  }
-
-  @Test("q asks before discarding work, s saves it first, and Q never asks")
-  func leaving() throws {
-    let driver = try ScreenDriver()
-    driver.type("K")
-    driver.type("q")
-    #expect(shows(driver, "You have 1 unsaved change"))
-    #expect(driver.effects().isEmpty)
-    driver.press(.escape)
-    driver.type("qsmine.fastraft")
-    driver.press(.enter)
-    #expect(driver.effects() == [.save(path: "mine.fastraft", text: driver.application.run.sessionText())])
-    driver.application.report(problem: "mine.fastraft exists already")
-    driver.press(.escape)
-    driver.type("q")
-    #expect(shows(driver, "unsaved"), "a failed save leaves the run unsaved")
-    driver.press(.escape)
-    driver.command("save other.fastraft")
-    _ = driver.effects()
-    driver.application.report("saved other.fastraft")
-    driver.type("q")
-    #expect(driver.effects() == [.quit])
-    let other = try ScreenDriver()
-    other.type("KQ")
-    #expect(other.effects() == [.quit])
-    other.type("qq")
-    #expect(other.effects() == [.quit])
-  }
-
-  @Test("Opening another scenario or lesson asks before discarding unsaved work, also from the contents")
-  func openingAsks() throws {
-    let driver = try ScreenDriver()
-    driver.type("K")
-    let digest = driver.application.run.stateDigest()
-    driver.command("open fast-commit")
-    #expect(shows(driver, "You have 1 unsaved change") && shows(driver, "Enter open, s save first, Esc cancel"))
-    driver.press(.escape)
-    #expect(driver.application.run.stateDigest() == digest)
-    driver.type("O")
-    driver.press(.enter)
-    #expect(shows(driver, "unsaved"))
-    driver.type("q")
-    #expect(driver.effects().isEmpty && shows(driver, "unsaved"), "q must not quit unexpectedly")
-    driver.press(.enter)
-    #expect(shows(driver, "Raft in ten minutes"))
-    driver.command("open fast-commit")
-    #expect(driver.application.run.settings.seed == 7, "a lesson is left without a question")
   }
 }

@@ -31,22 +31,6 @@ import Testing
     #expect(driver.downNodes == [4])
   }
 
-  @Test func unsavedWorkIsKeptUntilItIsSavedOrGivenUp() {
-    let driver = ScreenDriver.opening()
-    driver.type("4x:new nodes=3\n")
-    #expect(driver.picture(80, 24).contains("You have 1 unsaved change."))
-    driver.type("smine\n")
-    #expect(driver.effects() == [.save(path: "mine", text: driver.application.run.sessionText())])
-    driver.application.report(problem: "mine: cannot be written")
-    driver.press(.escape)
-    driver.command("save other")
-    driver.application.report("Saved other")
-    #expect(driver.downNodes == [4], "neither a failed save nor a later one starts the cluster")
-    driver.type("5x:new nodes=3\nsmine\n")
-    driver.application.report("Saved mine")
-    #expect(driver.application.run.nodeIDs == [1, 2, 3])
-  }
-
   @Test func presenterModeStaysOn() {
     let driver = ScreenDriver.opening()
     driver.type("v:new nodes=7\n")

@@ -55,7 +55,7 @@ import UserFiles
         driver.type("vP}")
         #expect(driver.shows("S1 chooses"))
       case .race:
-        driver.type("FpL")
+        driver.type("Fp\nL")
         #expect(driver.shows("The fast track wins"))
       case .recovery:
         driver.type("p")

@@ -9,7 +9,7 @@ import Testing
     return nil
   }
 
-  @Test(arguments: [(":save\n", "run.fastraft"), ("Kqs", "run.fastraft"), ("emermaid\n", "run.mmd"), (":export jsonl\n", "run.jsonl")])
+  @Test(arguments: [(":save\n", "run.fastraft"), ("emermaid\n", "run.mmd"), (":export jsonl\n", "run.jsonl")])
   func aNameIsSuggested(keys: String, name: String) {
     let driver = ScreenDriver.opening()
     driver.type(keys)
@@ -18,7 +18,7 @@ import Testing
     #expect(savedFile(driver)?.path == name)
   }
 
-  @Test(arguments: [":save ", "Kqs", "ehtml ", "ehtml\n"]) func thePromptStaysAfterAnError(keys: String) {
+  @Test(arguments: [":save ", ":save\n", "ehtml ", "ehtml\n"]) func thePromptStaysAfterAnError(keys: String) {
     let driver = ScreenDriver.opening()
     driver.type(keys + "nowhere/a\n")
     #expect(savedFile(driver)?.path == "nowhere/a")

@@ -174,7 +174,7 @@ import Testing
   func race() throws {
     let driver = try ScreenDriver()
     let digest = driver.application.run.stateDigest()
-    driver.type("FpL")
+    driver.type("Fp\nL")
     #expect(driver.shows("The fast track wins by 10 ms"))
     driver.type("PLE")
     #expect(driver.shows("fell back"))

@@ -28,14 +28,14 @@ import Testing
     let driver = try ScreenDriver(keys: [("propose", ["z"]), ("next-milestone", ["U"]), ("leave", ["Z"])])
     driver.type("Fp")
     #expect(driver.shows("p does nothing in a race"))
-    driver.type("z")
+    driver.type("z\n")
     #expect(driver.shows(":propose 2 x"))
     driver.type("U")
     #expect(driver.shows("The fast track wins by 10 ms"))
     #expect(driver.keyBar.contains("Z back  } next  w when it wins  Space play  z propose next  E view  l step  U finish"))
     driver.type("?")
     #expect(
-      driver.shows("Help · a race") && driver.shows("z           Propose the next value") && driver.shows("d           Rerun the race"))
+      driver.shows("Help · a race") && driver.shows("z           Propose a value") && driver.shows("d           Rerun the race"))
     driver.press(.escape)
     #expect(driver.shows("The fast track wins by 10 ms"), "closing the help returns to the race")
     driver.type("Z")
@@ -158,7 +158,7 @@ import Testing
     #expect(driver.keyBar.contains("a-z set mark  Esc cancel") && !driver.keyBar.contains("propose"))
   }
 
-  @Test("the wheel and clicks outside a confirmation work with rebound keys")
+  @Test("the wheel and a confirmation work with rebound keys")
   func mouse() throws {
     let driver = try ScreenDriver(keys: [("row-down", ["j"]), ("stay", ["z"])])
     driver.type("?")
@@ -166,9 +166,9 @@ import Testing
     driver.application.handle(.mouse(MouseEvent(.wheelDown, at: Point(x: 60, y: 10))))
     #expect(driver.picture(120, 36) != before)
     driver.press(.escape)
-    driver.type("xq")
-    #expect(driver.shows("unsaved") && driver.application.topOverlayName == "the quit confirmation")
-    driver.application.handle(.mouse(MouseEvent(.press(.left), at: Point(x: 0, y: 2))))
+    driver.application.askToQuit(despite: "the disk is full")
+    #expect(driver.shows("z no"))
+    driver.type("z")
     #expect(driver.application.topOverlayName == nil && driver.effects().isEmpty)
   }
 

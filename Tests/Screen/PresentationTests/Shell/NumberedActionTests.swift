@@ -147,7 +147,7 @@ import Testing
 
   @Test(arguments: "o&Mi}{LHgG.S") func aRaceRefusesWhatItLacks(key: Character) {
     let driver = ScreenDriver.opening()
-    driver.type("Fp3" + String(key))
+    driver.type("Fp\n3" + String(key))
     #expect(driver.noticeText.lowercased().contains("in a race"))
   }
 }

@@ -52,11 +52,13 @@ import Testing
   @Test func slidesShowTheirKeysToAReaderButNotToAnAudience() {
     driver.application.welcome()
     driver.type("sl")
-    #expect(driver.shows("v explore  q quit"))
+    #expect(driver.shows("v explore  q back to the start"))
     driver.type("v")
     #expect(driver.shows("v slides"))
     driver.type("Kv")
-    #expect(driver.shows("q quit    2 of 23"))
+    #expect(driver.shows("q back to the start    2 of 23"))
+    driver.application.closePlacesBehind()
+    #expect(driver.shows("v explore  q quit"))
     driver.application.presentFromStart()
     #expect(!driver.shows("v explore  q quit"))
   }

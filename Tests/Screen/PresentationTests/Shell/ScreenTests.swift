@@ -18,7 +18,7 @@ import UserFiles
     case nodeMenu, newCluster, forecast, staging, loading, load, sweep, watching, requests, life, actions
     case legend, gallery, leaving, noLeader, start, tally, read, classic, violated, themes, members, glossary, propose, search, share, rule,
       events, split, presenter, lesson, lessonPresented, stores, exercise,
-      comparison, opening, pasted, clients, rules, ruleOff, ruleOn
+      comparison, pasted, clients, rules, ruleOff, ruleOn
     // Sequence diagrams.
     case diagram, diagramInTime
     // Learners and joint configurations.
@@ -36,7 +36,7 @@ import UserFiles
       case .nodeMenu: [(120, 36)]
       case .forecast, .staging, .loading, .load, .sweep, .watching, .requests, .life, .actions: [(80, 24)]
       case .votes, .tally, .events, .help, .links, .palette, .inspector, .branches, .why, .whyNot, .legend, .gallery, .leaving, .read,
-        .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison, .opening,
+        .split, .themes, .members, .glossary, .propose, .search, .share, .rule, .comparison,
         .pasted, .clients, .newCluster, .rules, .ruleOff, .ruleOn:
         [(80, 24)]
       }
@@ -110,7 +110,7 @@ import UserFiles
       driver.press(.enter)
       driver.type("7lw")
     case .whyNot: driver.type("P5lW")
-    case .race: driver.type("FpLPL")
+    case .race: driver.type("Fp\nLPL")
     case .forecast:
       for line in ["propose 2 x to 3", "propose 4 y to none", "crash 1"] { driver.command(line) }
       driver.type("R")
@@ -140,10 +140,7 @@ import UserFiles
     case .violated:
       try driver.application.load(scenario: try #require(BuiltInScenario.named("break-m4")).text, from: "break-m4")
       driver.type("Gv")
-    case .leaving: driver.type("Kq")
-    case .opening:
-      driver.type("KO")
-      driver.press(.enter)
+    case .leaving: driver.application.askToQuit(despite: "cannot write to /home/me/.local/state/fastraft (no space left on device)")
     case .noLeader:
       driver.type("K")
       driver.command("drop all")

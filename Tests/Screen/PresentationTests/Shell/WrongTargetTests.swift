@@ -40,16 +40,6 @@ import Testing
     #expect(driver.commands(of: "j\n\n") == rows[1...2].map { "deliver \($0)" })
   }
 
-  @Test("Pressing q again and again in a dialog does not discard work", arguments: ["?", "w", "F", "c?", "E", "V"])
-  func repeatedQ(dialog: String) {
-    let driver = ScreenDriver.opening()
-    driver.type("K" + dialog + "qqqqqq")
-    #expect(driver.effects() == [])
-    #expect(driver.picture(80, 24).contains("Enter quit, s save first"))
-    driver.press(.enter)
-    #expect(driver.effects() == [.quit])
-  }
-
   @Test("Alt-Backspace deletes a word in a prompt and in a search", arguments: [":", "?/", "O/"])
   func deletingAWord(opening: String) {
     let driver = ScreenDriver.opening()

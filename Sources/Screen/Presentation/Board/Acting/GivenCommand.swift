@@ -10,9 +10,9 @@ enum GivenCommand {
   /// How many of the last indexes a new run takes over.
   private static let indexCount: LogIndex = 1000
 
-  /// Marks the run that has just started as unsaved, and introduces it unless it has a warning.
+  /// Marks the run that has just started as changed, and introduces it unless it has a warning.
   static func finish(note: String, in session: inout Session) -> [ScreenAction] {
-    session.content.simulation?.autosave.noteChange(at: Bookmark(branch: 0, event: 0))
+    session.content.simulation?.opened = .nothing
     guard session.standingNotice == nil else { return [] }
     return [.inform("New run from these logs and terms\(note). :save FILE writes them as given lines.")]
   }
@@ -57,6 +57,8 @@ enum GivenCommand {
     }
     let start = ScreenAction.start(settings, note: copy.note)
     let hasEvents = source.run?.branches.contains { $0.eventCount > 0 } ?? false
-    return hasEvents ? session.confirmingLoss(start) : start
+    // Each further `:given` refines the state that is being set up.
+    let isBeingSetUp = source.run != nil && !hasEvents && session.title == nil
+    return isBeingSetUp ? .movingOn(to: start) : start
   }
 }

@@ -14,7 +14,7 @@ enum NewClusterCommand {
     do { settings = try ScenarioSettings.changing(ClusterSettings().forNewCluster(), by: words) } catch {
       return .problem(error.description)
     }
-    return session.confirmingLoss(.startCluster(settings))
+    return .startCluster(settings)
   }
 
   /// Handles `:direct`.
@@ -34,7 +34,8 @@ enum NewClusterCommand {
       // There is nothing to keep, so spare the picture the restarts and a second election.
       settings.options[.direct] = isOn
       let reselection = ScreenAction.select(session.selection.node, isChosen: false)
-      return [.startCluster(settings), reselection, .inform("Direct commits are \(state) at every node. This is a new run.")]
+      let notice = ScreenAction.inform("Direct commits are \(state) at every node. This is a new run.")
+      return [.movingOn(to: .startCluster(settings)), reselection, notice]
     }
     return session.inSimulation { simulation in
       simulation.perform("direct \(state)") { run in
@@ -45,7 +46,7 @@ enum NewClusterCommand {
   }
 
   private static func isUntouched(_ session: Session) -> Bool {
-    guard let run = session.run, session.title == nil, session.unsavedCount == 0 else { return false }
+    guard let run = session.run, session.title == nil, !session.isChanged else { return false }
     guard run.branches.count == 1, run.isAtHead else { return false }
     return run.stateDigest() == Start(clusterWithExactly: run.settings).run.stateDigest()
   }

@@ -27,6 +27,13 @@ struct StageClient {
     return send(.apply(.put(node: leader, key: key, value: "\(run.requestCount + 1)")))
   }
 
+  /// The same, but asks for the value.
+  var writePrompt: [ScreenAction] {
+    guard let leader = cluster.leader else { return [Self.noLeader] }
+    let suggestion = run.firstKey(at: leader).map { "\($0)=\(run.requestCount + 1)" } ?? run.suggestedValue
+    return send(.open(PromptOverlay(.propose(leader), suggestion: suggestion)))
+  }
+
   /// Only a follower's proposal shows what the fast track changes.
   func proposal(preferring selected: NodeID) -> [ScreenAction] {
     guard let leader = cluster.leader else { return [Self.noLeader] }

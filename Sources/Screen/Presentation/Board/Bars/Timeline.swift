@@ -5,6 +5,8 @@ import TerminalUI
 /// Draws the run as a timeline, labelling as many milestones as fit and marking the cursor with a dot.
 struct Timeline {
   let view: TimelineView
+  /// The events that have a caption.
+  var captionedEvents: [Int] = []
 
   func draw(in rect: Rect, on canvas: inout Canvas) {
     guard rect.height > 0, rect.width > 30 else { return }
@@ -29,13 +31,19 @@ struct Timeline {
       canvas.put("•", Style(mark.kind.role), column: column, in: track)
       events[column] = mark.event
     }
+    for event in captionedEvents {
+      let column: Int = view.place(of: event, among: track.width)
+      canvas.put("\"", Style(.leader, .bold), column: column, in: track)
+      events[column] = event
+    }
     canvas.hit(track, .timeline(events))
     drawLabels(head: head, in: track, on: &canvas)
     canvas.put("●", Style(.timelineHead, .bold), column: head, in: track)
   }
 
   private func drawLabels(head: Int, in track: Rect, on canvas: inout Canvas) {
-    var taken: [Range<Int>] = [head..<head + 1]
+    let marked: [Int] = [head] + captionedEvents.map { view.place(of: $0, among: track.width) }
+    var taken: [Range<Int>] = marked.map { $0..<$0 + 1 }
     for mark in view.marks.prefix(while: { $0.label != nil }) {
       let column: Int = view.place(of: mark.event, among: track.width)
       guard let label = mark.label, column == head || !taken.contains(where: { $0.contains(column) }) else { continue }

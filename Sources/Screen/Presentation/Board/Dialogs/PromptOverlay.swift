@@ -23,6 +23,8 @@ struct PromptOverlay: PromptDialog {
     case search
     /// The name to put on a hand-in.
     case studentName
+    /// The caption or the note of the current event.
+    case caption(EventCaption.Part)
   }
 
   /// What the palette knows about a partly typed command.
@@ -40,8 +42,6 @@ struct PromptOverlay: PromptDialog {
   private var editor: LineEditor
   /// The default answer, used if the input is empty.
   private let suggestion: String
-  /// What to do once the run has been saved.
-  var onceSaved: [ScreenAction] = []
   /// Why the last answer failed.
   var problem: String?
   var listing: FolderListing?
@@ -98,6 +98,7 @@ struct PromptOverlay: PromptDialog {
     case .nodes, .command: "run"
     case .fileName: "save"
     case .search: "search"
+    case .caption(let part): "set the \(part.rawValue)"
     case .studentName: "save the hand-in"
     }
   }
@@ -112,6 +113,7 @@ struct PromptOverlay: PromptDialog {
     case .command: ":"
     case .fileName(let command): ":\(command) "
     case .search: "/"
+    case .caption(let part): "\(part.rawValue): "
     case .studentName: "Your name: "
     }
   }
@@ -151,8 +153,9 @@ struct PromptOverlay: PromptDialog {
     return nil
   }
 
-  /// A saved run could not be opened with a longer key or value.
+  /// A saved run could not be opened with a longer key, value or caption.
   private var lengthProblem: String? {
+    if case .caption(let part) = kind { return CaptionLine(part, answer).lengthProblem?.description }
     guard node != nil, answer.utf8.count > InputLimits.valueBytes else { return nil }
     return "This is too long: \(answer.utf8.count) bytes; expected at most \(InputLimits.valueBytes)."
   }
@@ -240,6 +243,7 @@ struct PromptOverlay: PromptDialog {
     case .nodes(let action): return [.atNodes(action, NodeNumber.nodes(mentionedIn: answer, among: context.source.nodeIDs))]
     case .studentName: return [.handIn(student: answer)]
     case .search: return [.search(answer)]
+    case .caption(let part): return [.caption(part, answer)]
     case .command: return answer.isEmpty ? [] : run(answer)
     case .fileName(let command): return run("\(command) \(answer)")
     }

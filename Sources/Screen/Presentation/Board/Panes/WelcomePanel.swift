@@ -33,7 +33,7 @@ enum WelcomePanel {
     var options: [(name: String, text: String, key: KeyEvent?)] = choices.map {
       command(for: .character($0.key), keys: keys) == nil ? (":\($0.command)", $0.text, nil) : (String($0.key), $0.text, .character($0.key))
     }
-    if let name = context.ui.savedRunName { options.insert(("Enter", "Reopen \(name)", .enter), at: 0) }
+    if let name = context.ui.newestPlace { options.insert(("Enter", "Reopen \(name)", .enter), at: 0) }
     let steps: String = "type a value, press Enter, then press \(keys.steppingKeyName) to step"
     let play: String = "Try it yourself: " + (width < widthMax ? "propose a value" : steps)
     if offersRace {

@@ -83,7 +83,8 @@ struct ExportRequest {
     case (.html, let run?):
       if screen.isOnSlide, let talk = TalkHandout(screen) { return TalkPageExport(talk, names: names).start(savingTo: path) }
       let remedy = screen.talk == nil ? "press \(screen.keyMap.name(of: .present))" : "return to a slide"
-      let warning = screen.session.script?.hasCaptions == true ? "without the captions; to export the talk, \(remedy) first" : nil
+      let hasCaptions = screen.session.script?.hasCaptions == true || !run.captionedEvents.isEmpty
+      let warning = hasCaptions ? "without the captions; to export the talk, \(remedy) first" : nil
       return RunPageExport(run, title: screen.title, names: names).start(savingTo: path, warning: warning)
     case (.jsonl, let run?): return JSONLinesExport(run, names: names).start(savingTo: path)
     case (.shiviz, let run?): return ShiVizExport(run, names: names).start(savingTo: path)

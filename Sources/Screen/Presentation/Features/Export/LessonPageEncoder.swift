@@ -30,10 +30,17 @@ struct LessonPageEncoder {
     run.messageNames = names
   }
 
+  /// Goes on with the pages of another lesson or talk, which share the pictures so far.
+  mutating func begin(_ next: LessonReader) {
+    let parts = parts
+    self = LessonPageEncoder(next, names: run.messageNames)
+    self.parts = parts
+  }
+
   func data(pages: String) -> String { JSONText.object([("pages", pages), ("parts", JSONText.array(parts.entries))]) }
 
   /// - Parameter exhibit: What takes the place of the page's pictures.
-  mutating func page(at position: Int, paragraphs: [String], exhibit: [ScenePicture]? = nil) -> String {
+  mutating func page(at position: Int, paragraphs: [String], exhibit: [ScenePicture]? = nil, note: String = "") -> String {
     _ = reader.navigate(.page(position), in: &run, isAnimated: false)
     let stop = reader.stop
     let scenes = exhibit ?? stop.exhibit.flatMap { Self.scenes(of: $0, in: run) }
@@ -42,6 +49,7 @@ struct LessonPageEncoder {
       ("title", stop.title.json), ("paragraphs", paragraphs.jsonArray { $0.json }), ("reveals", stop.isReveal ? "true" : "false"),
       ("frames", JSONText.array(frames)),
     ]
+    if !note.isEmpty { members.append(("note", note.json)) }
     if let question = stop.question {
       let options = question.options.jsonArray { JSONText.array([$0.text.json, $0.isRight ? "true" : "false", $0.explanation.json]) }
       members.append(("question", JSONText.object([("text", question.text.json), ("options", options)])))

@@ -45,12 +45,15 @@ struct ScreenExport {
   }
 
   /// One screen draws them all, so that what the slides share is worked out once.
-  func textOfSlides(size: Size, glyphs: GlyphSet, theme: Theme) -> String {
+  func textOfSlides(size: Size, glyphs: GlyphSet, theme: Theme, hasNotes: Bool) -> String {
     var still = still
     var pictures: [String] = []
-    for position in 0..<HostedScreen(screen).slideCount {
+    for (position, slide) in screen.slides.enumerated() {
       still.show(stop: position)
       pictures.append(PictureFormat.text.text(of: Self.frame(of: &still, size: size, glyphs: glyphs), theme: theme, title: title))
+      guard hasNotes && !slide.note.isEmpty else { continue }
+      let lines = glyphs.show(StyledText("Note: " + slide.note)).wrapped(toColumns: size.width)
+      pictures.append(lines.map { $0.plain + "\n" }.joined())
     }
     return pictures.joined(separator: "\n")
   }
@@ -115,9 +118,9 @@ extension ClusterScreen {
   /// Returns a web page of the race between the fast track and classic Raft, or nil if the source is read-only.
   package func racePage() -> String? { ScreenExport(self).racePage() }
 
-  /// Every slide of the talk, as the screen draws it.
-  package func textOfSlides(size: Size, glyphs: GlyphSet, theme: Theme) -> String {
-    ScreenExport(self).textOfSlides(size: size, glyphs: glyphs, theme: theme)
+  /// Every slide of the talk or the lecture, as the screen draws it.
+  package func textOfSlides(size: Size, glyphs: GlyphSet, theme: Theme, hasNotes: Bool = false) -> String {
+    lectureItems.map { ScreenExport($0).textOfSlides(size: size, glyphs: glyphs, theme: theme, hasNotes: hasNotes) }.joined(separator: "\n")
   }
 
   /// Exports the screen, or a part of it cropped to its contents. Returns nil if the format or the source lacks that part.

@@ -36,7 +36,7 @@ package struct TalkHandout: Sendable {
 
   /// The captions, with what happens on each slide. A talk about a rule ends with its repetition.
   package var text: String {
-    guard case .off? = screen.session.script?.rulePart else { return slidesText }
+    guard case .off? = screen.talk?.rulePart else { return slidesText }
     var repetition = screen
     repetition.repeatWithRuleOn()
     return slidesText + (TalkHandout(repetition).map { "\n" + $0.slidesText } ?? "")

@@ -6,12 +6,16 @@ import Runs
 extension ClusterScreen {
   var lesson: LessonMode? { modes.first(LessonMode.self) }
 
-  package init(lesson playback: LessonPlayback, themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap) {
+  /// - Parameter source: The text of a lesson that is not in the course. It goes into the copy of the place.
+  package init(
+    lesson playback: LessonPlayback, source: String = "", themeName: String, themeNames: [String], isMouseOn: Bool, keyMap: KeyMap
+  ) {
     let preferences = Preferences(themeName: themeName, themeNames: themeNames, keyMap: keyMap, isMouseOn: isMouseOn)
     self.init(lesson: playback, Course.builtInLessons.first { $0.title == playback.lesson.title }, preferences)
+    session.lessonSource = source
   }
 
-  private init(lesson playback: LessonPlayback, _ item: Course.Item?, _ preferences: Preferences) {
+  init(lesson playback: LessonPlayback, _ item: Course.Item?, _ preferences: Preferences) {
     self.init(SimulationSource(playback.run), preferences, title: playback.lesson.title)
     modes.open(LessonMode(playback, item, in: &session))
     panes.focus.modePanes = [.lesson]
@@ -20,13 +24,13 @@ extension ClusterScreen {
     show(stop: 0)
   }
 
-  /// Replaces the run with a lesson of the course. Its name may be followed by a page.
+  /// Opens a lesson of the course. Its name may be followed by a page.
   package mutating func openLesson(_ text: String) {
     let choice: LessonChoice
     do { choice = try LessonChoice(text, in: course, keyMap) } catch { return dispatch(.problem(error.description)) }
     if let refusal = session.refusalToReplace { return dispatch(refusal) }
     let wasAutoplaying = session.playback.autoplay.isRunning
-    replace(with: ClusterScreen(lesson: choice.playback, choice.item, session.preferences), origin: .lesson(choice.item.name))
+    open(place: ClusterScreen(lesson: choice.playback, choice.item, session.preferences), origin: .lesson(choice.item.name))
     if choice.position > 0 { show(stop: choice.position) } else if isAnimationEnabled { dispatch(.read(.replay)) }
     if wasAutoplaying && rules.exercise == nil { autoplay(true) }
   }
@@ -47,12 +51,14 @@ extension ClusterScreen {
     dispatch(.recallProgress)
   }
 
+  /// Says that the run of an earlier visit had changes that no file holds.
+  package mutating func markChanged() { if lesson == nil { session.content.simulation?.opened = .nothing } }
+
   /// Continues with the run of an earlier visit. If that was in a lesson, open the lesson first.
-  package mutating func resume(_ earlier: Run, lessonStop: Int, unsavedCount: Int) {
+  package mutating func resume(_ earlier: Run, lessonStop: Int) {
     show(stop: lessonStop)
     session.content.simulation?.run = earlier
     session.playback.news.open(earlier)
-    session.content.simulation?.autosave.assumeChanges(count: unsavedCount, in: earlier)
     if lesson?.reader.phase(at: session.bookmark) == .moving { show(stop: lessonStop) }
     if var resumed = lesson {
       let actions = resumed.reader.attempt?.noteOutcome(in: earlier, from: 0, session.keys) ?? []

@@ -24,7 +24,7 @@ struct LessonCardBuilder {
 
   var card: LessonCard {
     var card = LessonCard(
-      chapter: reader.chapter, lessonTitle: reader.title, title: stop.title, pageNumber: reader.position + 1, pageCount: reader.stops.count)
+      chapter: reader.chapter, lessonTitle: reader.title, title: stop.title, pageNumber: reader.number, pageCount: reader.pageCount)
     if let attempt = reader.attempt {
       card.blocks = blocks(of: attempt)
       card.buttons = buttons(of: attempt)
@@ -94,6 +94,7 @@ struct LessonCardBuilder {
     if reader.phase(at: run.bookmark) == .moving { return "Continue" }
     if question != nil { return "Show me" }
     guard reader.isLastPage else { return "Continue" }
+    if let lecture = reader.lecture { return lecture.after > 0 ? "Continue" : "The end" }
     return reader.nextLesson.map { "Next: \($0.title)" } ?? "Contents"
   }
 }

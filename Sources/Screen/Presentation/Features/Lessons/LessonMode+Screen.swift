@@ -55,7 +55,7 @@ extension LessonMode: ScreenMode {
     switch event {
     case .key: nil
     case .main(let action): perform(action, in: &session)
-    case .leave(let key, let isStillClosing): leave(by: key, isStillClosing: isStillClosing, in: session)
+    case .escape: escape(in: session)
     case .action(let action): intercept(action, in: &session)
     }
   }

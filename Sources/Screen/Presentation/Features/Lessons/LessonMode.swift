@@ -16,7 +16,6 @@ struct LessonMode: Sendable {
   init(_ playback: LessonPlayback, _ item: Course.Item?, in session: inout Session) {
     let course = session.preferences.course
     reader = LessonReader(playback, chapter: item.flatMap(course.chapterTitle), next: item.flatMap(course.lesson(after:)))
-    session.countsChanges = false
     session.prefersPaperNames = true
     session.origin = item.map { .lesson($0.name) }
   }
@@ -39,7 +38,7 @@ struct LessonMode: Sendable {
   private func pressButton(_ key: KeyEvent, in run: Run, _ context: RenderContext) -> [ScreenAction]? {
     let isSelectedRunning = run.cluster.running(context.ui.selectedNode) != nil
     return switch context.keys.action(for: key, in: .lesson) {
-    case .propose: StageClient(of: run).write
+    case .propose: context.isButton ? StageClient(of: run).write : StageClient(of: run).writePrompt
     case .restart where isSelectedRunning: run.firstCrashedNode.map { [.apply(.restart($0))] }
     default: nil
     }
@@ -74,25 +73,15 @@ struct LessonMode: Sendable {
     return [.focus(.lesson)] + session.withRun { reader.attempt?.perform(action, in: &$0, keys) }
   }
 
-  /// Esc returns to the page. The other key asks before it quits.
-  func leave(by key: KeyEvent, isStillClosing: Bool, in session: Session) -> [ScreenAction] {
-    guard key == .escape else {
-      let contents = session.title.map { Self.offerOfContents(leaving: $0, isProgressSaved: session.preferences.isProgressSaved) }
-      return [.open(ConfirmLeaveOverlay(opening: nil, alternative: contents, ignoresQuitKey: isStillClosing))]
-    }
+  /// Esc returns to the page.
+  func escape(in session: Session) -> [ScreenAction] {
     // Only the notice tells a paused lesson from one that has stopped playing.
-    return session.playback.autoplay.isOn ? [.focus(.lesson)] : [.clearNotice, .focus(.lesson)]
-  }
-
-  private static func offerOfContents(leaving title: String, isProgressSaved: Bool) -> ConfirmLeaveOverlay.Alternative {
-    let progress = isProgressSaved ? "Your progress is saved." : "Your progress could not be saved."
-    let lines = [StyledText("You are leaving the lesson \"\(title)\".", .text), StyledText(progress, .explanation)]
-    return ConfirmLeaveOverlay.Alternative(lines: lines, action: .gallery, hint: "contents", button: "Contents")
+    session.playback.autoplay.isOn ? [.focus(.lesson)] : [.clearNotice, .focus(.lesson)]
   }
 
   /// Has the exercise judge what the reader has done in the step.
   mutating func follow(_ step: ModeStep, in session: inout Session, _ context: ModeContext) -> [ScreenAction] {
-    guard let before = step.runBefore, reader.stop.exercise == step.exercise else { return [] }
+    guard step.isSameRun, let before = step.runBefore, reader.stop.exercise == step.exercise else { return [] }
     let keys = session.keys
     return session.withRun { reader.attempt?.review(&$0, since: before, keys) }
   }

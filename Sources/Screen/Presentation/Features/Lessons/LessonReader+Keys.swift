@@ -63,7 +63,7 @@ extension LessonReader {
     if attempt != nil { return Self.exerciseHints }
     if phase(at: place) == .away { return Self.experimentHints }
     var keyHints = Self.readingHints
-    if isLastPage { keyHints[0].label = nextLesson == nil ? "contents" : "next lesson" }
+    if isLastPage && lecture == nil { keyHints[0].label = nextLesson == nil ? "contents" : "next lesson" }
     if hasSolvedTask { keyHints.append(Self.handInHint) }
     return keyHints
   }
@@ -123,8 +123,8 @@ extension LessonReader {
     case .nextPage: return [.read(isMoving && !isLastPage ? .nextPage : .onward)]
     case .previousPage: return [.read(.page(position - 1))]
     case .replay: return [.read(.replay)]
-    case .start: return [.read(.page(0))]
-    case .end: return [.read(.page(stops.count - 1))]
+    case .start: return [.read(.page(firstPosition))]
+    case .end: return [.read(.page(lastPosition))]
     default: return nil
     }
   }
@@ -140,8 +140,8 @@ extension LessonReader {
     case .back where isMoving && place.event > stop.firstEvent + 1: return [.pause, .seek(place.event - 1), .clearNotice]
     case .back, .previousPage, .previousMilestone: return [.read(.page(position - 1))]
     case .nextMilestone: return [.read(.page(position + 1))]
-    case .start: return [.read(.page(0))]
-    case .end: return [.read(.page(stops.count - 1))]
+    case .start: return [.read(.page(firstPosition))]
+    case .end: return [.read(.page(lastPosition))]
     default: return nil
     }
   }
@@ -154,7 +154,7 @@ extension LessonReader {
     case .choose where current.deadEnd(in: run) != nil: return current.retreat(in: run)
     case .choose: return [.pause, message.map(menus(run, context).link) ?? menus(run, context).node(context.ui.selectedNode)]
     case .moreActions: return [.pause, menus(run, context).network(followedBy: otherChoices(in: current.task))]
-    case .previousPage: return position > 0 ? [.read(.page(position - 1))] : []
+    case .previousPage: return position > firstPosition ? [.read(.page(position - 1))] : []
     case .back where run.cursor <= stop.event: return [.inform("This is the start of the exercise.")]
     case .drop: return message.map { [.apply(.drop($0))] }
     case .duplicate: return message.map { [.apply(.duplicate($0))] }
@@ -168,7 +168,7 @@ extension LessonReader {
   private func otherChoices(in task: LessonTask) -> [MenuOverlay.Choice] {
     var choices = [MenuOverlay.Choice("Begin again", .main(.startAgain))]
     if !task.solution.isEmpty { choices.append(MenuOverlay.Choice("Watch the solution", .main(.solution))) }
-    if position > 0 { choices.append(MenuOverlay.Choice("Go to the previous page", .read(.page(position - 1)))) }
+    if position > firstPosition { choices.append(MenuOverlay.Choice("Go to the previous page", .read(.page(position - 1)))) }
     return choices + [MenuOverlay.Choice("Skip this exercise", .read(.nextPage))]
   }
 

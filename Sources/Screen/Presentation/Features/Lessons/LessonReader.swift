@@ -4,7 +4,7 @@ import Raft
 import Runs
 import Simulation
 
-/// An open lesson or talk: the reader's page, answers and attempts. Its own events are the first branch of the run that its methods take.
+/// An open lesson or talk: the reader's page, answers and attempts. Its own events are one branch of the run that its methods take.
 struct LessonReader: Sendable {
   /// Where the cursor is, relative to the page.
   enum Phase: Hashable, Sendable {
@@ -24,6 +24,10 @@ struct LessonReader: Sendable {
   let steadiness: LessonSteadiness
   /// The lesson's events, without the reader's branches.
   let recordedRun: Run
+  /// The branch that has those events. Only a talk from the user's captions can be on another than the first.
+  let branch: Branch.ID
+  /// In a lecture, how many slides the other items have.
+  var lecture: (before: Int, after: Int)?
   /// Nil after the last lesson of the course, and for a lesson that is not in it.
   let nextLesson: Course.Item?
   /// The index of the current page in `stops`.
@@ -44,17 +48,19 @@ struct LessonReader: Sendable {
     stops = playback.stops
     steadiness = LessonSteadiness(stops, in: playback.run)
     recordedRun = playback.run
+    branch = 0
     self.chapter = chapter
     nextLesson = next
     for (position, stop) in stops.enumerated() { attempts[position] = stop.exercise.map { ExerciseAttempt($0) } }
   }
 
-  init(talk slides: [LessonStop], titled title: String, run: Run) {
+  init(talk slides: [LessonStop], titled title: String, run: Run, branch: Branch.ID) {
     self.title = title
     isTalk = true
     stops = slides
     steadiness = LessonSteadiness(slides, in: run)
     recordedRun = run
+    self.branch = branch
     chapter = nil
     nextLesson = nil
   }
@@ -62,6 +68,12 @@ struct LessonReader: Sendable {
   var stop: LessonStop { stops[position] }
   var isLastPage: Bool { position == stops.count - 1 }
 
+  /// The position that the first page would have, were the whole lecture in ``stops``.
+  var firstPosition: Int { -(lecture?.before ?? 0) }
+  var lastPosition: Int { stops.count - 1 + (lecture?.after ?? 0) }
+  /// The page's number and the count of pages, as the screen shows them.
+  var number: Int { position - firstPosition + 1 }
+  var pageCount: Int { lastPosition - firstPosition + 1 }
   /// Whether the page has buttons that act on the cluster.
   var offersActions: Bool { stop.details.contains(.actions) && stop.exercise == nil && stop.question == nil }
 
@@ -76,7 +88,7 @@ struct LessonReader: Sendable {
 
   func phase(at place: Bookmark) -> Phase {
     if stop.exercise != nil { return .resting }
-    guard place.branch == 0, (firstOwnEvent...stop.event).contains(place.event) else { return .away }
+    guard place.branch == branch, (firstOwnEvent...stop.event).contains(place.event) else { return .away }
     return place.event == stop.event ? .resting : .moving
   }
 
@@ -115,7 +127,7 @@ struct LessonReader: Sendable {
   mutating func navigate(_ step: LessonNavigation, in run: inout Run, isAnimated: Bool) -> [ScreenAction] {
     let phase = phase(at: run.bookmark)
     switch step {
-    case .page(let position): return rest(at: position, in: &run)
+    case .page(let position): return inOtherItem(position).map { [$0] } ?? rest(at: position, in: &run)
     case .onward where phase != .resting, .resume where phase == .away: return rest(at: position, in: &run)
     case .nextPage where withholdsText(at: run.bookmark): return rest(at: position, in: &run)
     case .onward, .nextPage:
@@ -126,20 +138,27 @@ struct LessonReader: Sendable {
     case .oneEvent: return stepOneEvent(in: &run)
     case .autoplay:
       if isTalk && scroll.handle(.nextPage, movesByRows: false) { return [] }
+      if let onward = inOtherItem(position + 1) { return [onward] }
       return isLastPage ? [.endAutoplay, .inform("end of the \(isTalk ? "talk" : "lesson")")] : play(position + 1, in: &run)
     }
   }
 
-  /// A lesson's ending leads on: to the next lesson, or else to the contents. A talk's last slide stays up for the questions.
+  /// A lesson's ending leads on: to the next lesson, or else to the contents. The last slide of a talk or a lecture stays up for the questions.
   private var leaving: ScreenAction {
-    if isTalk { return .clearNotice }
-    return nextLesson.map { .replaceRun(.lesson($0.name)) } ?? .main(.gallery)
+    if isTalk || lecture != nil { return inOtherItem(position + 1) ?? .clearNotice }
+    return nextLesson.map { .movingOn(to: .openPlace(.lesson($0.name))) } ?? .main(.gallery)
+  }
+
+  /// Nil unless another item of the lecture has the page.
+  private func inOtherItem(_ page: Int) -> ScreenAction? {
+    guard !stops.indices.contains(page), (firstPosition...lastPosition).contains(page) else { return nil }
+    return .showInLecture(slide: page - firstPosition)
   }
 
   /// Turns to a page, and shows the state that its text describes.
   private mutating func rest(at page: Int, in run: inout Run) -> [ScreenAction] {
     turn(to: page)
-    run.checkout(0, at: stop.event)
+    run.checkout(branch, at: stop.event)
     let arrival = attempt?.open(in: &run) ?? [.saveProgress]
     return [.rest, .clearNotice, .showNewest] + arrival
   }

@@ -19,6 +19,7 @@ extension RaceMode: ScreenMode {
 
   mutating func handle(_ input: ModeInput, in session: inout Session, _ context: RenderContext) -> [ScreenAction]? {
     switch input {
+    case .press(let press) where press.action == .propose && !context.isButton: return valuePrompt(for: press, in: session)
     case .press(let press): return handle(press, in: &session)
     case .wheel(let action, _, _): return sweeps == nil ? [.inCover(action)] : []
     case .click(let hit):

@@ -21,6 +21,7 @@ struct RaceMode: Sendable {
     [KeyHintSpec(.leave, label: "back", help: "Return to the race.")] + chartKeyHints + [
       KeyHintSpec(.nextWave, .previousWave, label: "charts", help: "Show the next or the previous chart.", place: .help),
       KeyHintSpec(.sweep, label: "back", help: "Return to the race.", place: .help),
+      KeyHintSpec(.propose, label: "propose", help: "Return to the race, and propose a value.", place: .help),
     ] + raceKeyHints.filter { sharedActions.contains($0.actions[0]) }
   private static let raceKeyHints: [KeyHintSpec] = [
     KeyHintSpec(.leave, label: "back", help: "Leave the race and return to your run, which is unchanged."),
@@ -29,7 +30,7 @@ struct RaceMode: Sendable {
     KeyHintSpec(.previousWave, label: "previous delay", help: "Go back one message delay.", place: .help),
     KeyHintSpec(.back, label: "step back", help: "Go back one event.", place: .help),
     KeyHintSpec(.playPause, label: "play", help: "Play or pause both clusters."),
-    KeyHintSpec(.propose, label: "propose next", help: "Propose the next value at the selected node in both clusters."),
+    KeyHintSpec(.propose, label: "propose next", help: "Propose a value at the selected node in both clusters."),
     KeyHintSpec(.enlarge, label: "view", help: "Show the lanes, or the logs and every request's result."),
     KeyHintSpec(.forward, label: "step", help: "Step to the next event in either cluster."),
     KeyHintSpec(.nextMilestone, label: "finish", help: "Run until both clusters are idle."),
@@ -210,6 +211,18 @@ struct RaceMode: Sendable {
     return sweeps == nil ? handleInRace(press, in: &session) : handleInSweep(press, in: &session)
   }
 
+  /// Asks for the value to propose in both clusters.
+  mutating func valuePrompt(for press: KeyPress, in session: Session) -> [ScreenAction] {
+    sweeps = nil
+    beforeWaves = []
+    var ahead = script
+    ahead.skipToLastStep()
+    let node = press.nodes.first ?? session.selection.node
+    let run = ahead.race.fast
+    let proposer = Interventions(run: run, selectedNode: node, repeats: nil, keys: session.keys, namedNodes: press.nodes).runningNode
+    return [.open(PromptOverlay(.propose(proposer), suggestion: run.suggestedValue))]
+  }
+
   private mutating func handleInSweep(_ press: KeyPress, in session: inout Session) -> [ScreenAction] {
     guard let current = sweeps else { return [] }
     switch press.action {
@@ -341,7 +354,10 @@ struct RaceMode: Sendable {
   mutating func intercept(_ event: ModeEvent, in session: inout Session, _ context: ModeContext) -> [ScreenAction]? {
     guard case .action(let action) = event, !context.hasDialog else { return nil }
     switch action {
-    case .apply(let input, _): perform(Command(for: input), in: &session)
+    case .apply(let input, _):
+      if input.isWrite { script.skipToLastStep() }
+      if input.isWrite && session.preferences.prefersStage { session.playback.play.isPlaying = true }
+      perform(Command(for: input), in: &session)
     case .perform(let command, _): perform(command, in: &session)
     case .search: return [.inform("A race has no search; \(session.keys.name(of: .leave)) returns to your run")]
     default: return nil
@@ -388,6 +404,15 @@ extension RepeatableRace {
 extension Run {
   /// Whether a node was crashed or a link was cut at or before the cursor.
   fileprivate var hasFaults: Bool { milestones.contains { $0.kind == .fault && $0.event <= cursor } }
+}
+
+extension Input {
+  fileprivate var isWrite: Bool {
+    switch self {
+    case .propose, .put: true
+    default: false
+    }
+  }
 }
 
 extension Session {

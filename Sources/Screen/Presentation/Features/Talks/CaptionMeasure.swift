@@ -13,10 +13,11 @@ struct CaptionMeasure: Sendable {
   private(set) var textRowCount: Int = 0
   private(set) var hasLargeHeading: Bool = false
 
-  init(_ slides: [LessonStop], width: Int, glyphs: GlyphSet) {
+  /// - Parameter count: The highest number that a slide shows.
+  init(_ slides: [LessonStop], count: Int, width: Int, glyphs: GlyphSet) {
     self.width = width
     self.glyphs = glyphs
-    numberColumns = "\(slides.count) of \(slides.count)".columns
+    numberColumns = "\(count) of \(count)".columns
     let captions = Set(slides.map { SlideCaption($0) })
     textRowCount = captions.reduce(0) { max($0, lines(of: $1).count - 1) }
     hasLargeHeading = captions.contains { largeHeading(of: $0) != nil }

@@ -8,9 +8,9 @@ struct RuleLine {
 
   /// Returns nil unless the talk is about a rule.
   init?(_ talk: TalkMode) {
-    guard let part = talk.script.rulePart else { return nil }
+    guard let part = talk.rulePart else { return nil }
     isOn = part == .on
-    isLastSlide = talk.reader.isLastPage
+    isLastSlide = talk.reader.isLastPage && talk.reader.lecture == nil
   }
 
   var state: String { isOn ? "Rule on" : "Rule off" }

@@ -46,13 +46,16 @@ struct SlideFrame: ModeFrame {
     exhibit?.place(in: exhibitRect, of: &plan, scroll: &reader.exhibitScroll, context)
   }
 
-  /// Someone who has merely opened a talk needs its keys. A speaker's audience does not.
-  private var showsKeys: Bool { input.session.presenter.endsWithRun && input.context.ui.showsKeyHints && !input.hasDialog }
+  /// Someone who has merely opened a talk, or made a detour to it, needs its keys. A speaker's audience does not.
+  private var showsKeys: Bool {
+    let isWanted = input.session.presenter.endsWithRun || input.context.wayBack != nil
+    return isWanted && input.context.ui.showsKeyHints && !input.hasDialog
+  }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     let layout = plan.layout
     header?.draw(in: layout.status, scroll: reader.scroll, on: &canvas)
-    if showsKeys { header?.drawKeys(in: layout.status, on: &canvas) }
+    if showsKeys { header?.drawKeys(in: layout.status, on: &canvas, wayBack: context.wayBack) }
     if let exhibit { return draw(exhibit, on: &canvas, context) }
     canvas.drawNews(layout, context)
     canvas.drawNoticeLine(of: input.session, layout, context)

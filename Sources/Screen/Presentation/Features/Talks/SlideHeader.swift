@@ -33,10 +33,10 @@ struct SlideHeader {
 
   /// - Parameter scrolls: False in an exported picture, which must have the whole caption.
   init(_ talk: TalkMode, _ measure: CaptionMeasure, size: Size, allowsLargeText: Bool, scrolls: Bool) {
-    let count = talk.reader.stops.count
+    let count = talk.reader.pageCount
     let caption = SlideCaption(talk.reader.stop)
     lines = measure.lines(of: caption)
-    number = "\(talk.reader.position + 1) of \(count)"
+    number = "\(talk.reader.number) of \(count)"
     numberWidthMax = "\(count) of \(count)".columns
     let spare = max(size.height - Self.rowsBelowMin - 1, Self.textRowCountMin)
     let usual = min(measure.textRowCount, size.height / Self.heightShare, spare)
@@ -72,8 +72,9 @@ struct SlideHeader {
   }
 
   /// Lists the keys between the heading and the number. The ways out are the last to give way to a long heading.
-  func drawKeys(in rect: Rect, on canvas: inout Canvas) {
-    let hints = Self.readerHints.compactMap { canvas.keys.hint(for: $0, among: Self.readerHints) }
+  func drawKeys(in rect: Rect, on canvas: inout Canvas, wayBack: KeyHintSpec?) {
+    let specs = wayBack.map { Self.readerHints.dropLast() + [$0] } ?? Self.readerHints
+    let hints = specs.compactMap { canvas.keys.hint(for: $0, among: specs) }
     let top = rect.inset(columns: 1, rows: 0).row(0)
     let headingWidth = lines.first?.columns ?? 0
     for first in hints.indices {

@@ -46,6 +46,7 @@ extension TalkMode: ScreenMode {
 
   mutating func follow(_ step: ModeStep, in session: inout Session, _ context: ModeContext) -> [ScreenAction] {
     guard step.isSameRun else { return [] }
+    if !isSuspended && session.run?.captions != captions { return [.restartTalk] }
     let actions = followStep(from: step.start, wasOnSlide: step.wasOnSlide, in: &session)
     if !context.hasDialogOrView && !isOnDetour(at: session.bookmark) { session.presenter.forgetKeys() }
     return actions

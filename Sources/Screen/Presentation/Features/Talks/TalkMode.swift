@@ -6,39 +6,48 @@ import Runs
 import Simulation
 import TerminalUI
 
-/// A scenario in presenter mode. Its script is the start of the run's first branch, and anything else is a detour.
+/// A scenario or a captioned run in presenter mode. Its script is the start of one branch, and anything else is a detour.
 struct TalkMode: Sendable {
-  let script: ScenarioScript
+  /// Nil unless the talk is about a rule.
+  let rulePart: ScenarioScript.RulePart?
+  /// Whether the slides are those of the run's captions, and not of a scenario's comments.
+  let isCaptioned: Bool
+  /// The captions and notes that the slides were made from.
+  let captions: [Bookmark: EventCaption]
   @Boxed var reader: LessonReader
   /// The key bindings, in which nothing else uses the clicker's keys.
   let keys: KeyMap
   /// Kept between frames, because it reads every caption.
   private var measure: CaptionMeasure?
-  /// The title and the origin of the talk's run while a detour has replaced it, as `:new` does.
-  var suspension: (title: String?, origin: RunSource?)?
+  /// Whether a detour has opened another run over the talk's, as `:new` does.
+  private(set) var isSuspended: Bool = false
 
-  /// Returns nil outside presenter mode, and if the scenario only sets the scene, so that there is nothing to click through.
+  /// Returns nil outside presenter mode, and if there is nothing to click through, as when a scenario only sets the scene.
   init?(_ session: Session) {
-    guard session.presenter.isOn, let script = session.script, let run = session.run else { return nil }
-    let stops = SlideCutter.slides(of: script, in: run)
-    guard stops.count > 1 else { return nil }
-    self.script = script
-    reader = LessonReader(talk: stops, titled: script.title.heading, run: run)
+    guard session.presenter.isOn, let run = session.run else { return nil }
+    var stops = run.captionedSlides(cues: session.script?.cues ?? [])
+    isCaptioned = !stops.isEmpty
+    if !isCaptioned, let script = session.script { stops = SlideCutter.slides(of: script, in: run) }
+    guard isCaptioned || stops.count > 1 else { return nil }
+    var scripted = run
+    if !isCaptioned && run.branch != 0 { scripted.checkout(0) }
+    scripted.addNotes(to: &stops)
+    rulePart = isCaptioned ? nil : session.script?.rulePart
+    captions = run.captions
+    reader = LessonReader(talk: stops, titled: session.script?.title.heading ?? stops[0].title, run: run, branch: scripted.branch)
     keys = session.keys.reservingClicker
   }
 
   mutating func measureCaptions(width: Int, glyphs: GlyphSet) -> CaptionMeasure {
     if let measure, measure.width == width, measure.glyphs == glyphs { return measure }
-    let new = CaptionMeasure(reader.stops, width: width, glyphs: glyphs)
+    let new = CaptionMeasure(reader.stops, count: reader.pageCount, width: width, glyphs: glyphs)
     measure = new
     return new
   }
 
-  var isSuspended: Bool { suspension != nil }
-
-  func suspended(from session: Session) -> TalkMode? {
+  func suspended() -> TalkMode? {
     var talk = self
-    talk.suspension = suspension ?? (session.title, session.origin)
+    talk.isSuspended = true
     return talk
   }
 
@@ -68,10 +77,10 @@ struct TalkMode: Sendable {
   /// Turns to the slide of the current event.
   mutating func begin(in session: inout Session) -> [ScreenAction] {
     let firstEvent = reader.stop.event
-    session.content.simulation?.scriptEnd = script.eventCount
+    session.content.simulation?.scriptEnd = Bookmark(branch: reader.branch, event: reader.stops[reader.stops.count - 1].event)
     let lastScripted = min(session.cursor, session.content.simulation?.scriptedEventCount ?? 0)
     reader.turn(toSlideWith: lastScripted)
-    let place = Bookmark(branch: 0, event: max(lastScripted, firstEvent))
+    let place = Bookmark(branch: reader.branch, event: max(lastScripted, firstEvent))
     let actions = session.cursor == lastScripted ? session.go(to: place) : []
     // Only a follower's proposal takes the fast track, and the opening election may have made the selected node the leader.
     if !session.selection.isChosen, let leader = session.run?.leaderID, leader == session.selection.node {
@@ -103,9 +112,9 @@ struct TalkMode: Sendable {
 
   /// What follows the last slide of a talk about a rule. Any other talk's last slide stays up for the questions.
   private func sequel(in session: Session) -> ScreenAction? {
-    switch script.rulePart {
-    case .off?: session.confirmingLoss(.repeatWithRuleOn)
-    case .on?: .line("rules")
+    switch reader.lecture == nil ? rulePart : nil {
+    case .off?: .movingOn(to: .repeatWithRuleOn)
+    case .on?: .open(RulesOverlay(after: session.title, movesOn: true))
     case nil: nil
     }
   }
@@ -114,9 +123,9 @@ struct TalkMode: Sendable {
   private func go(toSlide number: Int, by key: KeyEvent, at place: Bookmark) -> [ScreenAction]? {
     let action = reader.action(for: key, at: place, keys)
     guard action == .choose || action == .start || action == .end else { return nil }
-    let count = reader.stops.count
+    let count = reader.pageCount
     guard (1...count).contains(number) else { return [.interrupt, .problem("There is no slide \(number); the talk has \(count).")] }
-    return [.interrupt, .returnToScript, .read(.page(number - 1))]
+    return [.interrupt, .returnToScript, .read(.page(reader.firstPosition + number - 1))]
   }
 
   /// Turns to the slide of the event that the speaker has stepped to, and notices when undo has taken back a whole detour.
@@ -125,7 +134,7 @@ struct TalkMode: Sendable {
   mutating func followStep(from start: Bookmark, wasOnSlide: Bool, in session: inout Session) -> [ScreenAction] {
     let isScripted = !isSuspended && session.cursor <= session.content.simulation?.scriptedEventCount ?? 0
     guard session.bookmark != start, isScripted, session.playback.movement == nil else { return [] }
-    let place = Bookmark(branch: 0, event: session.cursor)
+    let place = Bookmark(branch: reader.branch, event: session.cursor)
     if wasOnSlide && place.event != reader.stop.event {
       reader.turn(toSlideWith: place.event)
       reader.wasSteppedTo = true

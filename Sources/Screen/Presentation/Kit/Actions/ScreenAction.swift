@@ -19,16 +19,18 @@ indirect enum ScreenAction: Sendable {
   case lines([String])
   /// Add a line to the history of a prompt.
   case remember(String, prompt: String)
-  /// Replace the current run.
-  case replaceRun(RunSource, asksBeforeLosing: Bool = true)
-  /// Perform an action that replaces the run, or quit if there is none. Asks first if that would lose changes.
-  case leaveRun(opening: Boxed<ScreenAction>?)
-  /// The user has agreed to lose the unsaved changes.
-  case discardChanges
-  /// Replace the current run with a new one. The note is added to the notice.
+  /// Open a lesson or a scenario over the current place.
+  case openPlace(RunSource)
+  /// Perform an action that opens a place, and let that take the current one's spot on the stack.
+  case moveOn(Boxed<ScreenAction>)
+  /// Return to the place under the current one, or quit if there is none.
+  case closePlace
+  /// Open a new run. The note is added to the notice.
   case start(ClusterSettings, note: String)
-  /// Replace the current run with a new cluster that has a leader.
+  /// Open a new cluster that has a leader.
   case startCluster(ClusterSettings)
+  /// Set the caption or the note of the current event. Without a text, ask for one.
+  case caption(EventCaption.Part, String?)
   /// Go to an event on this branch.
   case seek(Int)
   /// The same, but simulate up to the event if it lies beyond the end.
@@ -96,6 +98,10 @@ indirect enum ScreenAction: Sendable {
   case returnToScript
   /// Repeat the actions of a talk about a rule, now with the rule on.
   case repeatWithRuleOn
+  /// Cut the talk into slides again.
+  case restartTalk
+  /// Show a slide of another item of the lecture. Slides count from 0, through the whole lecture.
+  case showInLecture(slide: Int)
   /// Go from a talk to free play.
   case leaveTalk
   /// Move forward or back in the lesson or the talk.
@@ -142,6 +148,8 @@ indirect enum ScreenAction: Sendable {
 
   /// Opens an overlay.
   static func open(_ dialog: some Dialog) -> ScreenAction { .push(AnyDialog(dialog)) }
+
+  static func movingOn(to opening: ScreenAction) -> ScreenAction { .moveOn(Boxed(wrappedValue: opening)) }
 
   /// Shows an error notice.
   static func problem(_ text: String) -> ScreenAction { .showNotice(Notice(text: text, kind: .problem)) }

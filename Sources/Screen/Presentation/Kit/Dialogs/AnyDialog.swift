@@ -12,6 +12,7 @@ struct AnyDialog: Sendable {
   var kind: ComponentKind { box.kind }
   var keyHints: [KeyHintSpec] { box.keyHints }
   var isTyping: Bool { box.isTyping }
+  var isTextField: Bool { box.isTextField }
   var holdsWork: Bool { box.holdsWork }
   var takesCounts: Bool { box.takesCounts }
   var runsActions: Bool { box.runsActions }
@@ -39,6 +40,7 @@ private class DialogBox: @unchecked Sendable {
   var kind: ComponentKind { fatalError("abstract") }
   var keyHints: [KeyHintSpec] { fatalError("abstract") }
   var isTyping: Bool { fatalError("abstract") }
+  var isTextField: Bool { fatalError("abstract") }
   var holdsWork: Bool { fatalError("abstract") }
   var takesCounts: Bool { fatalError("abstract") }
   var runsActions: Bool { fatalError("abstract") }
@@ -64,6 +66,7 @@ private final class TypedDialogBox<Wrapped: Dialog>: DialogBox, @unchecked Senda
   override var kind: ComponentKind { Wrapped.kind }
   override var keyHints: [KeyHintSpec] { dialog.keyHints }
   override var isTyping: Bool { dialog.isTyping }
+  override var isTextField: Bool { dialog.isTextField }
   override var holdsWork: Bool { dialog.holdsWork }
   override var takesCounts: Bool { dialog.takesCounts }
   override var runsActions: Bool { dialog.runsActions }

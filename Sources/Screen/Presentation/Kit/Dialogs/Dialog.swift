@@ -15,6 +15,8 @@ protocol Dialog: Sendable {
   /// The actions that are available now, most useful first.
   var keyHints: [KeyHintSpec] { get }
   var isTyping: Bool { get }
+  /// Whether it takes any character as text. Everywhere else, the keys that start a line of text do so.
+  var isTextField: Bool { get }
   /// Whether closing it would lose typed text, choices or work, so that only Esc or a button may.
   var holdsWork: Bool { get }
   /// Whether digits before a key are a repeat count.
@@ -61,6 +63,7 @@ extension Dialog {
   static var bindings: [KeyBinding] { [] }
   var keyHints: [KeyHintSpec] { Self.allKeyHints }
   var isTyping: Bool { false }
+  var isTextField: Bool { isTyping }
   var holdsWork: Bool { isTyping || wakeAfterMilliseconds != nil }
   var takesCounts: Bool { false }
   var runsActions: Bool { false }

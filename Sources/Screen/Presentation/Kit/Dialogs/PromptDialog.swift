@@ -38,6 +38,7 @@ protocol NodePrompt: PromptDialog {
 
 extension NodePrompt {
   var shape: DialogShape { .prompt(width: .max) }
+  var isTextField: Bool { false }
 
   mutating func edit(_ press: KeyPress) { editor.handle(press) }
 

@@ -46,8 +46,10 @@ struct RenderContext: Sendable {
     var trackChoices: [String] = []
     /// The run's title, if it was opened by name.
     var title: String?
-    /// The name of the file that the user saved last, which the first screen offers.
-    var savedRunName: String?
+    /// The label of the earlier work that the first screen offers.
+    var newestPlace: String?
+    /// Where the quit key leads, such as `slide 13`. Nil if it quits.
+    var placeBehind: String?
     /// The user's progress in each lesson.
     var lessonProgress = LessonProgress()
     /// Whether the run is playing, or autoplay is on.
@@ -84,6 +86,10 @@ struct RenderContext: Sendable {
   var lastDrawnIndex: LogIndex?
   /// Whether a number before the key has named the selected node.
   var isNodeNamed: Bool = false
+  /// Whether the key stands for a button. Nothing is typed after one, so it need not ask for a value.
+  var isButton: Bool = false
+  /// The newest first.
+  var earlierPlaces: [EarlierPlace] = []
   var followed: FollowedRequest?
   var answeredResults = AnsweredResults()
   var backgroundRace = BackgroundRace()
@@ -100,6 +106,9 @@ struct RenderContext: Sendable {
 
   /// The view model of the cluster at the current event.
   var cluster: ClusterView { viewModel?.cluster ?? source.clusterView(indexes: 1...1, messagesFrom: nil) }
+
+  /// The hint of the key that returns from a detour.
+  var wayBack: KeyHintSpec? { ui.placeBehind.map { KeyHintSpec(.leave, label: "back to \($0)") } }
 
   /// The number of the current event.
   var cursor: Int { source.bookmark.event }

@@ -2,7 +2,10 @@ import RaftRecording
 
 /// A side effect that the screen asks the executable to perform.
 package enum ScreenEffect: Hashable, Sendable {
+  /// Quit once every changed place is on disk. If one is not, the executable calls ``ClusterScreen/askToQuit(despite:)``.
   case quit
+  /// The user has answered that question.
+  case quitAnyway
   /// Switch to another theme.
   case theme(String)
   /// Turn mouse reporting on or off.
@@ -22,6 +25,6 @@ package enum ScreenEffect: Hashable, Sendable {
   case copy(String)
   /// Send a command to real nodes. The executable then calls ``ClusterScreen/faultApplied(_:)`` or reports an error.
   case fault(FaultCommand)
-  /// Read a scenario file and pass it to ``ClusterScreen/load(scenario:from:)``.
+  /// Read a scenario file and pass it to ``ClusterScreen/load(scenario:from:)``, or reopen the copy of a place.
   case open(path: String)
 }

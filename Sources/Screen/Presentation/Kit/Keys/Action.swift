@@ -10,14 +10,14 @@ enum Action: String, Hashable, Sendable {
   case enlarge, events, changeLook, zoomIn, zoomOut, cause
   case search, searchNext, searchPrevious, mark, jump, branches, actions
   case inspect, follow, why, whyNot, recovery, legend, glossary, names, clientHistory
-  case gallery, present, autoplay, theme, share, export, command, help, leave, quit
+  case gallery, caption, present, autoplay, theme, share, export, command, help, leave, quit
   // Actions in overlays.
   case choose, close, pageDown, pageUp, columnLeft, columnRight, compareBranch
-  case skipAction, shrinkRun, reapplyActions
+  case skipAction, shrinkRun, reapplyActions, breakOnRun
   case cutBothWays, cutOneWay, isolate, deliverLink, releaseLink
   case loseMore, nextNetwork, eagerAppend, directCommits, sweep, recommended
   case nextPage, previousPage, replay, moreActions, hint, startAgain, solution, handIn
-  case quitAnyway, saveFirst, stay, confirm
+  case stay, confirm
 }
 
 extension Action {

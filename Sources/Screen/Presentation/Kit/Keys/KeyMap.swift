@@ -16,6 +16,9 @@ package struct KeyMap: Sendable {
   /// The actions that the user has rebound.
   private var rebound: Set<Action> = []
 
+  /// A configuration file of release 0.11 or earlier may still name them.
+  private static let formerActions: [String] = ["quit-anyway", "save-first"]
+
   init(_ bindings: [KeyBinding]) {
     self.bindings = bindings
     keysByAction = Dictionary(keepingFirst: bindings.map { ($0.action, $0.keys) })
@@ -36,6 +39,7 @@ package struct KeyMap: Sendable {
   ///
   /// - Throws: If the action is unknown, a key can't be bound, or `quit` would be left without a key.
   package mutating func rebind(_ name: String, to names: [String]) throws(KeyMapError) {
+    if Self.formerActions.contains(name) { return }
     let actions: [String] = bindings.map { $0.action.name }
     guard let position: Int = Keyword.match(name, in: actions).flatMap(actions.firstIndex) else {
       throw KeyMapError(

@@ -41,6 +41,8 @@ extension Session {
       for step in steps { simulation.run.follow(step) }
       guard isAtEnd else { return [.followCursor] }
       simulation.run.stopFollowing()
+      simulation.opened.addMainBranch(of: simulation.run)
+      simulation.saved?.addMainBranch(of: simulation.run)
       return [.followCursor, .inform("Loaded all \(simulation.run.branches[0].eventCount) recorded events.")]
     }
   }
@@ -61,7 +63,9 @@ extension Session {
     searchedBranch = nil
     playback.news = ShownNews()
     content.simulation?.history = ActionHistory()
-    content.simulation?.autosave.forgetChanges()
+    content.simulation?.lend { $0.opened = StoredWork($0.run) }
+    content.simulation?.saved = nil
+    content.simulation?.captionEdits = []
     return [.rest, .forgetUndone, .showNewest]
   }
 

@@ -72,6 +72,7 @@ extension SimulationState {
 
   /// Goes back to just before the user's last action. Letting time pass does not count as one, and neither does a talk's script.
   mutating func undo() -> [ScreenAction] {
+    if let actions = undoCaptionEdit() { return actions }
     let watch = Command.watch(run.watched)
     if run.undoWatch() {
       undoneWatches.append((watch, undone.count))
@@ -108,6 +109,7 @@ extension SimulationState {
   }
 
   mutating func redo() -> [ScreenAction] {
+    if let actions = redoCaptionEdit() { return actions }
     if undoneWatches.last?.placeCount == undone.count, let command = undoneWatches.popLast()?.command {
       return perform("\(command)") { run throws(CommandFailure) in try run.perform(command) }
     }

@@ -9,28 +9,47 @@ struct SimulationState: Sendable {
   var run: Run
   /// The key bindings, which notices name.
   var keys: KeyMap
-  var autosave = Autosave()
+  /// What the run was opened with.
+  var opened: StoredWork
+  /// That, and the file that it was last saved as.
+  var saved: StoredWork?
+  /// What will be saved once the file that is being written is complete.
+  var saving: StoredWork?
+  /// How often the user has acted on the cluster.
+  var actionCount: Int = 0
+  var captionEdits: [CaptionEdit] = []
+  var undoneCaptionEdits: [CaptionEdit] = []
   /// The places that redo returns to, latest last.
   var undone: [Bookmark] = []
   /// The `watch` commands that redo repeats, each with the number of places that were undone before it.
   var undoneWatches: [(command: Command, placeCount: Int)] = []
   var history = ActionHistory()
-  /// During a talk, the number of events in its script.
-  var scriptEnd: Int?
+  /// During a talk, the last event of its script.
+  var scriptEnd: Bookmark?
+
+  init(run: Run, keys: KeyMap) {
+    self.run = run
+    self.keys = keys
+    opened = StoredWork(run)
+  }
+
+  /// Whether the run differs from what it was opened with, and from what it was last saved as.
+  var isChanged: Bool { !(saved ?? opened).holds(run) }
 
   /// Calls `body` without copying the run, which unwrapping an optional simulation would do.
   mutating func lend<Result>(to body: (inout SimulationState) -> Result) -> Result { body(&self) }
 
-  /// Calls `act`. If that counts as an unsaved change, its events become one action for undo.
+  /// Calls `act`. If that acts on the cluster, its events become one action for undo.
   mutating func recording(_ act: (inout SimulationState) -> [ScreenAction]) -> [ScreenAction] {
     let start = run.bookmark
-    let changeCount = autosave.unsavedCount
+    let countBefore = actionCount
     history.command = nil
     let actions = act(&self)
-    if autosave.unsavedCount > changeCount {
+    if actionCount > countBefore {
       history.record(since: start, in: run)
       undone = []
       undoneWatches = []
+      undoneCaptionEdits = []
     }
     return actions
   }
@@ -47,7 +66,7 @@ struct SimulationState: Sendable {
     if offersDrop, let node = crashedSender {
       text += "   \(nodeName(node))'s last messages can still arrive. Press \(keys.name(of: .drop)) to drop them."
     }
-    if input.isIntervention { autosave.noteChange(at: run.bookmark) }
+    if input.isIntervention { actionCount += 1 }
     undone = []
     return [.echo(text), .showNewest] + watchStop(after: start.event) + ScreenAction.stopping(at: record.violations.first)
   }
@@ -68,7 +87,7 @@ struct SimulationState: Sendable {
       feedback = offer.map { .open($0) } ?? .problem("\(error)")
     }
     // A command that fails may have acted first.
-    if run.branch != start.branch || run.eventCount != eventCount { autosave.noteChange(at: run.bookmark) }
+    if run.branch != start.branch || run.eventCount != eventCount { actionCount += 1 }
     return [feedback, .showNewest] + watchStop(after: start.event) + ScreenAction.stopping(at: run.violation(after: start.event))
   }
 
@@ -77,7 +96,7 @@ struct SimulationState: Sendable {
   /// Runs the commands that the "why not" dialog advised. On a live cluster, they start a simulated branch.
   mutating func follow(_ advice: WhyNot.Advice) -> [ScreenAction] {
     for input in advice.inputs { run.apply(input) }
-    autosave.noteChange(at: run.bookmark)
+    actionCount += 1
     return [.echo(advice.commands.map { ":" + $0 }.joined(separator: "  ")), .showNewest]
   }
 

@@ -21,6 +21,7 @@ extension ClusterScreen {
   func context(isNodeNamed: Bool = false) -> RenderContext {
     var context = context(of: session, cache.viewModel(at: session.source, allowsOverview: allowsOverview))
     context.isNodeNamed = isNodeNamed
+    context.isButton = input.isButton
     for case .cell(_, let index) in input.hits.map({ $0.target }) { context.lastDrawnIndex = max(context.lastDrawnIndex ?? 0, index) }
     return context
   }
@@ -32,6 +33,7 @@ extension ClusterScreen {
     context.ui.marksMessage = panes.focus.pane == .messages || context.source.subject != nil
     if traits.hasPanes { context.ui.scrolledIndex = panes.contents.logs.lastShown }
     context.ui.showsKeyHints = !isExported
+    context.ui.placeBehind = places.behind.last?.name
     let front = frontPosition
     for (position, mode) in modes.all.enumerated() { mode.describe(in: &context, of: session, isInFront: position == front) }
     return context

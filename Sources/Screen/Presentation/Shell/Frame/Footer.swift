@@ -22,8 +22,12 @@ extension ClusterScreen {
     guard modes.rules(in: shown).hasFooter else { return nil }
     if shown.presenter.viewer.showsPressedKeys { return .pressedKeys }
     if let letter = input.pendingLetter { return .keys(letter.keyHints, last: nil) }
-    if let hints = context.source.traits.footer { return .keys(hints, last: hints.contains { $0.actions == [.help] } ? nil : help) }
-    return .keys(modeKeys.footer ?? footerOfPanes(context), last: help)
+    let own = context.source.traits.footer
+    var hints = own ?? modeKeys.footer ?? footerOfPanes(context)
+    // The key first closes what is in front of the place.
+    let closesPlace = panes.views.isEmpty && !panes.focus.enlargesMessages
+    if closesPlace, let wayBack = context.wayBack { hints = [wayBack] + hints.filter { $0.actions != [.leave] } }
+    return .keys(hints, last: own?.contains { $0.actions == [.help] } == true ? nil : help)
   }
 
   /// On the page's stage, the last line belongs to notices and prompts. Presenter mode shows its keys there while the line is free.

@@ -135,6 +135,6 @@ struct FrameCache: Sendable {
     if timeline?.position != position || timeline?.width != rect.width {
       timeline = (position, rect.width, source.timeline(resolution: rect.width - 2, hidesFuture: hidesFuture))
     }
-    if let timeline { Timeline(view: timeline.view).draw(in: rect, on: &canvas) }
+    if let timeline { Timeline(view: timeline.view, captionedEvents: source.run?.captionedEvents ?? []).draw(in: rect, on: &canvas) }
   }
 }

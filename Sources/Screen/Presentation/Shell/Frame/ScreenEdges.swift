@@ -33,7 +33,7 @@ struct ScreenEdges {
     switch footer {
     case .cover(let keyHints)?: canvas.drawLastLine(keyHints)
     case .keys(let keyHints, let last)?: canvas.drawKeyBar(keyHints, last: last, in: layout.hints)
-    case .pressedKeys?: shown.presenter.draw(in: layout.hints, on: &canvas, shown.playback.autoplay)
+    case .pressedKeys?: shown.presenter.draw(in: layout.hints, on: &canvas, shown.playback.autoplay, wayBack: context.wayBack)
     case nil: break
     }
   }

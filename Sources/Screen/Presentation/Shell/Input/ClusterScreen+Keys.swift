@@ -77,25 +77,30 @@ extension ClusterScreen {
   private func quit(by key: KeyEvent) -> [ScreenAction]? {
     let isText = isTyping || input.pendingLetter != nil
     let isQuitKey = !isText && keyMap.action(for: key, in: panes.focus.pane) == .quit
-    return isQuitKey || key == .control("c") ? [.ask(.quit)] : nil
+    guard isQuitKey || key == .control("c") else { return nil }
+    let isAsked = stack.last?.unwrapped(as: ConfirmationOverlay.self)?.isAboutQuitting == true
+    return [.ask(isAsked ? .quitAnyway : .quit)]
   }
 
   /// Remembers the key, also for an audience, and always leaves it to the next handler.
   private mutating func record(_ key: KeyEvent) -> [ScreenAction]? {
-    input.note(key, isInDialog: hasDialogOrView || panes.focus.enlargesMessages)
     let isFree = !isCovered && input.pendingLetter == nil
     let shown = KeyPress(key: key, count: isCovered ? nil : input.number.value)
     session.presenter.handle(shown, in: isFree ? panes.focus.pane : nil, modeHints: traits.ownKeys, isTyping: isTyping, keyMap)
     return nil
   }
 
-  /// A key that starts a line of text does so in a dialog or a race too, because the letters that follow would otherwise run as keys.
+  /// A key that starts a line of text does so everywhere but in a text field, because the letters that follow would otherwise run as keys.
   private func openPromptOverCover(by key: KeyEvent) -> [ScreenAction]? {
-    guard let keyHints = coverKeyHints, !isTyping, keyMap.action(for: key, among: keyHints) == nil else { return nil }
+    guard let keyHints = coverKeyHints ?? input.pendingLetter?.keyHints, stack.last?.isTextField != true else { return nil }
+    guard keyMap.action(for: key, among: keyHints) == nil else { return nil }
     let prompt: PromptOverlay
     switch keyMap.action(for: key, in: panes.focus.pane) {
     case .command: prompt = PromptOverlay(.command)
     case .search: prompt = PromptOverlay(.search, suggestion: session.eventSearch.text)
+    case .caption:
+      guard showsRun, !hasJob else { return [.open(PromptOverlay(.command, text: "caption "))] }
+      return [.interrupt, .main(.caption)]
     default: return nil
     }
     return hasJob ? [.open(prompt)] : [.interrupt, .open(prompt)]

@@ -18,7 +18,9 @@ extension ClusterScreen {
 
   /// A digit that is clicked in a view or a question begins no number.
   mutating func click(key: KeyEvent) {
+    input.isButton = true
     handle(key)
+    input.isButton = false
     input.number.endIfUsed()
   }
 

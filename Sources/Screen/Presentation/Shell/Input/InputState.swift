@@ -24,8 +24,8 @@ struct InputState: Sendable {
   }
 
   var number = TypedNumber()
-  /// The key that the user last pressed in a dialog, for as long as they keep pressing that key.
-  var keyFromDialog: KeyEvent?
+  /// Whether the key that is being handled stands for a button.
+  var isButton: Bool = false
   /// Why a dialog or a race did nothing for the last key.
   var refusal: Notice?
   var pendingLetter: PendingLetter?
@@ -57,10 +57,6 @@ struct InputState: Sendable {
 
   mutating func refuse(_ key: KeyEvent, in place: String, _ keys: KeyMap) {
     refusal = Notice(text: "\(KeyName.text(key)) does nothing in \(place). Press \(keys.name(of: .close)) to leave it.", kind: .problem)
-  }
-
-  mutating func note(_ key: KeyEvent, isInDialog: Bool) {
-    keyFromDialog = isInDialog || key == keyFromDialog ? key : nil
   }
 
   /// Remembers the prompt whose command has just asked for a file to be written, or reopens it if the command has failed.

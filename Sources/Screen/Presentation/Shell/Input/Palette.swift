@@ -44,7 +44,7 @@ extension Palette {
     let syntax = PromptOverlay.Syntax(
       completions: palette.completions, usage: { usage(of: $0) }, path: { path(in: $0) }, isComplete: { isComplete($0) })
     prompt.prepare(history: screen.input.histories[prompt.historyName] ?? [], syntax: syntax)
-    prompt.offersStaging = !screen.rules.isInExercise && screen.session.run?.isAtLiveHead == false
+    prompt.offersStaging = screen.showsRun && !screen.rules.isInExercise && screen.session.run?.isAtLiveHead == false
     return AnyDialog(prompt)
   }
 

@@ -8,7 +8,7 @@ struct AnyMode: Sendable {
   func unwrapped<Wrapped: ScreenMode>(as type: Wrapped.Type) -> Wrapped? { (box as? TypedModeBox<Wrapped>)?.mode }
 
   var cover: ModeCover? { box.cover }
-  func suspended(from session: Session) -> AnyMode? { box.suspended(from: session) }
+  func suspended() -> AnyMode? { box.suspended() }
   func traits(in session: Session, _ context: ModeContext) -> ModeTraits? { box.traits(in: session, context) }
   func keys(in session: Session) -> ModeKeys { box.keys(in: session) }
   mutating func handle(_ input: ModeInput, in session: inout Session, _ context: RenderContext) -> [ScreenAction]? {
@@ -51,7 +51,7 @@ struct AnyMode: Sendable {
 private class ModeBox: @unchecked Sendable {
   var cover: ModeCover? { fatalError("abstract") }
   func copy() -> ModeBox { fatalError("abstract") }
-  func suspended(from session: Session) -> AnyMode? { fatalError("abstract") }
+  func suspended() -> AnyMode? { fatalError("abstract") }
   func traits(in session: Session, _ context: ModeContext) -> ModeTraits? { fatalError("abstract") }
   func keys(in session: Session) -> ModeKeys { fatalError("abstract") }
   func handle(_ input: ModeInput, in session: inout Session, _ context: RenderContext) -> [ScreenAction]? { fatalError("abstract") }
@@ -78,7 +78,7 @@ private final class TypedModeBox<Wrapped: ScreenMode>: ModeBox, @unchecked Senda
 
   override var cover: ModeCover? { mode.cover }
   override func copy() -> ModeBox { TypedModeBox(mode) }
-  override func suspended(from session: Session) -> AnyMode? { mode.suspended(from: session).map { AnyMode($0) } }
+  override func suspended() -> AnyMode? { mode.suspended().map { AnyMode($0) } }
   override func traits(in session: Session, _ context: ModeContext) -> ModeTraits? { mode.traits(in: session, context) }
   override func keys(in session: Session) -> ModeKeys { mode.keys(in: session) }
   override func handle(_ input: ModeInput, in session: inout Session, _ context: RenderContext) -> [ScreenAction]? {

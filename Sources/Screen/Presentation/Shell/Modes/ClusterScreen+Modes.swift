@@ -42,15 +42,14 @@ extension ClusterScreen {
 
   /// Closes the modes that would outlast their run, and ends presenter mode if one of them turned it on.
   mutating func closeLastingModes() {
-    modes.all = modes.all.filter { $0.suspended(from: session) == nil }
+    modes.all = modes.all.filter { $0.suspended() == nil }
     if session.presenter.endsWithRun { session.presenter = Presenter() }
   }
 
   /// Offers Esc or the quit key to what is open, from the front to the back.
   mutating func leave(by key: KeyEvent) {
-    let isStillClosing = input.keyFromDialog != nil
     if let actions = panes.closeFront(in: session) { return perform(actions) }
-    if let actions = offerToModes(.leave(by: key, isStillClosing: isStillClosing)) { return perform(actions) }
-    perform(panes.leave(by: key, isStillClosing: isStillClosing, in: session))
+    if key == .escape, let actions = offerToModes(.escape) { return perform(actions) }
+    perform(panes.leave(by: key))
   }
 }

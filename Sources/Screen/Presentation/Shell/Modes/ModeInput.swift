@@ -15,8 +15,8 @@ enum ModeEvent {
   case key(KeyEvent)
   /// An action of the main screen, before its row in the table of keys.
   case main(Action)
-  /// Esc or the quit key, once no view is left to close.
-  case leave(by: KeyEvent, isStillClosing: Bool)
+  /// Esc, once no view is left to close.
+  case escape
   case action(ScreenAction)
 }
 

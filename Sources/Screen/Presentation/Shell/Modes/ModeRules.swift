@@ -6,6 +6,10 @@ struct ModeRules {
   /// The page or the slide that the user is reading.
   struct Page {
     let position: Int
+    /// As the screen shows it. A lecture counts through all its items.
+    let number: Int
+    /// The branch that has its events.
+    let branch: Int
     /// The event on which it comes to rest.
     let event: Int
     let isMoving: Bool
@@ -37,7 +41,7 @@ struct ModeRules {
   init(_ session: Session) {
     let isHostedSimulation = session.preferences.isHosted && !session.isReadOnly
     keys = session.keys
-    wayBack = session.presenter.wayBack(in: session)
+    wayBack = session.presenter.wayBack
     canStackPanes = isHostedSimulation
     hasPlayStage = isHostedSimulation && !session.presenter.isOn
   }

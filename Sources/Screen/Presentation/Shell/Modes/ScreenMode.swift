@@ -23,8 +23,8 @@ protocol ScreenMode: HostedMode, Sendable {
   func describe(in context: inout RenderContext, of session: Session, isInFront: Bool)
   /// Draws what no dialog dims or covers.
   func drawOnTop(on canvas: inout Canvas, _ modeContext: ModeContext, _ context: RenderContext)
-  /// The mode as it waits while a new cluster has replaced its run. Nil if it ends with its run.
-  func suspended(from session: Session) -> Self?
+  /// The mode as it waits while a new cluster is open over its run. Nil if it ends with its run.
+  func suspended() -> Self?
 
   // These are for a mode that hides the user's run behind clusters of its own. It gets every key, and the clock.
 
@@ -42,7 +42,7 @@ extension ScreenMode {
   func follow(_ step: ModeStep, in session: inout Session, _ context: ModeContext) -> [ScreenAction] { [] }
   func describe(in context: inout RenderContext, of session: Session, isInFront: Bool) {}
   func drawOnTop(on canvas: inout Canvas, _ modeContext: ModeContext, _ context: RenderContext) {}
-  func suspended(from session: Session) -> Self? { nil }
+  func suspended() -> Self? { nil }
   var cover: ModeCover? { nil }
   func wakeAfterMilliseconds(in session: Session) -> Int? { nil }
   func elapse(milliseconds: Int, in session: inout Session) -> Bool { false }

@@ -7,7 +7,7 @@ import TextFormats
 import Traces
 import Transcripts
 
-// Creating a screen, and replacing its run.
+// Creating a screen, and opening runs in it.
 extension ClusterScreen {
   init(_ source: any EventSource, _ preferences: Preferences, title: String?) {
     self.init(session: Session(source, preferences, title: title), panes: OpenPanes(source))
@@ -23,32 +23,17 @@ extension ClusterScreen {
     session.playback.news.open(run)
   }
 
-  /// Shows what another screen shows, and keeps the user's settings.
-  package mutating func replace(with other: ClusterScreen, origin: RunSource?) {
-    let before = self
-    self = other
-    session.origin = origin
-    session.inheritSettings(from: before.session)
-    session.content.simulation?.keys = before.keyMap
-    replacementCount = before.replacementCount + 1
-    dispatch(.recallProgress)
-    input.histories = before.input.histories
-    guard session.title == nil else { return closeLastingModes() }
-    // A mode may wait while the user has only started a cluster to answer a question.
-    modes.all += before.modes.all.compactMap { $0.suspended(from: before.session) }
-  }
-
   /// Shows the introduction until the first key press.
   package mutating func welcome() {
     panes.focus.showsWelcome = true
     closeLastingModes()
   }
 
-  mutating func replace(with run: Run, title: String? = nil, origin: RunSource? = nil) {
-    replace(with: ClusterScreen(SimulationSource(run), session.preferences, title: title), origin: origin)
+  mutating func open(run: Run, title: String? = nil, origin: RunSource? = nil) {
+    open(place: ClusterScreen(SimulationSource(run), session.preferences, title: title), origin: origin)
   }
 
-  /// Replaces the run with a scenario that was read from a file. If it throws, the run is kept.
+  /// Opens a scenario that was read from a file.
   package mutating func load(scenario text: String, from file: String) throws(ScenarioError) {
     if let refusal = session.refusalToReplace { return dispatch(refusal) }
     let scenario = try Scenario.parse(text, file: file)
@@ -67,10 +52,13 @@ extension ClusterScreen {
   mutating func show(_ runner: ScenarioRunner) {
     let scenario = runner.scenario
     let wasAutoplaying = session.playback.autoplay.isOn
-    replace(with: runner.run, title: scenario.title.isEmpty ? runner.file : scenario.title)
+    open(run: runner.run, title: scenario.title.isEmpty ? runner.file : scenario.title)
     if case .failed(let failure)? = runner.outcome { return dispatch(.problem(failure.description)) }
     seek(to: runner.script?.savedEvent ?? 0)
     dispatch(.adoptScript(runner.script))
+    if session.standingNotice == nil, let warning = scenario.warnings.first {
+      dispatch(.problem("\(runner.file):\(warning.line): \(warning.message)"))
+    }
     if wasAutoplaying { autoplay(true) }
   }
 
@@ -78,7 +66,8 @@ extension ClusterScreen {
     guard let item = session.preferences.course.item(.scenario, named: name) else {
       return effects.append(.open(path: TypedPath(name).path))
     }
+    let id = keeper.id
     do { try load(scenario: item.text, from: item.file) } catch { return dispatch(.problem(error.description)) }
-    if session.live == nil { session.origin = .scenario(name) }
+    if keeper.id != id { session.origin = .scenario(name) }
   }
 }

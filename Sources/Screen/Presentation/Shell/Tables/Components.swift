@@ -3,7 +3,7 @@ package enum Components {
   static let all: [ComponentKind] = [
     ActionsOverlay.kind, BranchesOverlay.kind, ComparisonOverlay.kind, GalleryOverlay.kind, HelpOverlay.kind,
     InspectorOverlay.kind, ProgressOverlay<ChangeSearchJob>.kind, LifeOverlay.kind, RequestsOverlay.kind, ClientHistoryOverlay.kind,
-    ConfirmLeaveOverlay.kind, LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
+    LinksOverlay.kind, MembersOverlay.kind, MenuOverlay.kind, NewClusterOverlay.kind, PartitionOverlay.kind,
     PromptOverlay.kind,
     ConfirmationOverlay.kind,
     ForecastOverlay.kind, StagingOverlay.kind,

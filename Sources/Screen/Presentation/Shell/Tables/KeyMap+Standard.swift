@@ -63,10 +63,8 @@ extension KeyMap {
     try? map.rebind(Action.quit.name, to: ["Q"])
     try? map.rebind(Action.help.name, to: ["?"])
     map.describe(.share, as: "Copy a link to this state.")
-    map.describe(
-      .leave, as: HelpText("Close the current view", "On the main screen, start again (except with Esc). Asks first if work would be lost.")
-    )
-    map.describe(.quit, as: "Start again without asking.")
+    map.describe(.leave, as: HelpText("Close the current view", "If none is open, return to where you came from (except with Esc)."))
+    map.describe(.quit, as: "Start again.")
     return map
   }()
 }

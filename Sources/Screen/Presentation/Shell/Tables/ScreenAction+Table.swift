@@ -33,18 +33,21 @@ extension ClusterScreen {
     case .forgetEvents:
       clearCaches()
       perform(session.forgetEvents())
+      // The copy so far holds what the run has lost, so it stays.
+      keeper = PlaceKeeper()
+      keeper.id = places.newID()
 
-    case .replaceRun(let source, asksBeforeLosing: true): dispatch(session.confirmingLoss(.replaceRun(source, asksBeforeLosing: false)))
-    case .leaveRun(let opening): dispatch(session.confirmingLoss(opening?.wrappedValue))
-    case .discardChanges: session.content.simulation?.autosave.discardChanges()
-    case .replaceRun(.lesson(let name), _): openLesson(name)
-    case .replaceRun(.scenario(let name), _): openScenario(name)
+    case .openPlace(.lesson(let name)): openLesson(name)
+    case .openPlace(.scenario(let name)): openScenario(name)
+    case .moveOn(let opening): moveOn { $0.dispatch(opening.wrappedValue) }
+    case .closePlace: closePlace()
+    case .caption(let part, let text): setCaption(part, to: text)
     case .start(let settings, let note):
-      replace(with: Run(settings: settings))
+      open(run: Run(settings: settings))
       perform(GivenCommand.finish(note: note, in: &session))
     case .startCluster(let settings):
       let run = Start(clusterWithExactly: settings).run
-      replace(with: run)
+      open(run: run)
       session.playback.news.open(run)
       dispatch(.inform("Started a new \(settings.lineOfNewCluster)."))
 
@@ -82,10 +85,15 @@ extension ClusterScreen {
     case .handIn(let student): perform(session.progress.handIn(as: student))
     case .adoptScript(let script): adopt(script)
     case .repeatWithRuleOn: repeatWithRuleOn()
+    case .restartTalk: restartTalk()
+    case .showInLecture(let slide): showInLecture(slide: slide)
     case .leaveTalk: leaveTalk()
     case .returnToScript: returnToScript()
     case .startRace: if let race = RaceMode(in: &session) { modes.open(race) }
-    case .inCover(let action): if !showsRun { perform(handleInCover(.enter, as: action)) }
+    case .inCover(let action):
+      input.isButton = true
+      if !showsRun { perform(handleInCover(.enter, as: action)) }
+      input.isButton = false
     case .closeCover: closeCover()
 
     case .key(let key): press(key)
@@ -101,11 +109,11 @@ extension ClusterScreen {
     case .close: if stack.popLast() == nil { panes.views.closeFront() }
     case .interrupt: interrupt()
     case .export(let effect, let warning):
-      session.content.simulation?.autosave.saving = nil
+      session.content.simulation?.saving = nil
       exportWarning = warning
       effects.append(input.applyingConsent(to: effect))
     case .saveRun(let path, let text):
-      session.content.simulation?.lend { $0.autosave.saving = Bookmark(branch: $0.run.branch, event: $0.run.eventCount) }
+      session.content.simulation?.lend { $0.saving = $0.opened.adding(branchOf: $0.run) }
       effects.append(input.applyingConsent(to: .save(path: path, text: text)))
     case .checkDestination(let path): if path != input.replaceableFile { input.uncheckedDestination = path }
     case .allowReplacing(let path): input.replaceableFile = path

@@ -193,6 +193,11 @@ extension ScreenKey {
     )
     .once { $0.open(PromptOverlay(.command)) },
     .opening(GalleryOverlay.openingKey),
+    KeyBinding(
+      [.character("\"")], .caption, .program, "caption",
+      HelpText("Caption this event, to make it a slide of your own talk", "An empty caption removes the slide.")
+    )
+    .onlyInSimulations.once { $0.dispatch(.caption(.caption, nil)) },
     Presenter.openingKey.once { $0.present(!$0.session.presenter.isOn) },
     KeyBinding(
       [.character("A")], .autoplay, .program, "autoplay",
@@ -207,12 +212,12 @@ extension ScreenKey {
     .once { $0.dispatch(.showHelp) },
     KeyBinding(
       [.character("q"), .escape], .leave, .program, "quit",
-      HelpText("Close the current view", "If none is open, quit (except with Esc). Asks first if there are unsaved changes.")
+      HelpText("Close the current view", "If none is open, return to where you came from, or quit (except with Esc).")
     )
     .performing { $0.leave(by: $1.key) },
     KeyBinding(
       [.character("Q"), .control("c")], .quit, .program, "quit",
-      HelpText("Quit without asking", "The next start offers to resume unsaved changes.")
+      HelpText("Quit from anywhere", "The next start offers to reopen your work.")
     )
     .once { $0.effects.append(.quit) },
   ]

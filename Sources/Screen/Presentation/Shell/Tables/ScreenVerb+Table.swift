@@ -16,6 +16,7 @@ extension ScreenVerb {
       $0.autoplay($1 ?? !$0.session.playback.autoplay.isOn)
     }.showingRun,
     naming("branch NAME", help: "Name the current branch.") { screen, name in screen.inSimulation { $0.nameBranch(name) } }.inSimulations,
+    captioning(.caption, help: "Caption this event, to make it a slide of your own talk."),
     naming(
       "compare EVENT EVENT | compare BRANCH",
       help: "Compare two events on this branch, or the ends of two branches."
@@ -56,7 +57,7 @@ extension ScreenVerb {
     },
     performing("help", help: "List every action.") { $0.dispatch(.showHelp) },
     performing("legend", help: "Explain the symbols on the screen.") { $0.dispatch(ActionList($0).help(at: .legend)) },
-    naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.dispatch(.replaceRun(.lesson($1))) }
+    naming("lesson NAME [PAGE]", help: "Open a built-in lesson or exercise.") { $0.dispatch(.openPlace(.lesson($1))) }
       .completing { $0.one(of: $0.course.items(.lesson).map { ($0.name, $0.summary) }) },
     numbered("line NUMBER", help: "Go to a line of a trace's file.") { screen, line in
       if let event = screen.session.trace?.event(atLine: line) { screen.seek(to: event) }
@@ -78,19 +79,21 @@ extension ScreenVerb {
       $0.dispatch(NewClusterCommand.action(for: $1, in: $0.session))
       return true
     }.completing { $0.ofSettings },
-    naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.dispatch(.replaceRun(.scenario($1))) }
+    captioning(.note, help: HelpText("Add a speaker's note to this slide", "Only fastraft export --notes shows it.")),
+    naming("open FILE", help: "Open a scenario file, or a built-in scenario by name.") { $0.dispatch(.openPlace(.scenario($1))) }
       .completing { $0.one(of: $0.course.items(.scenario).map { ($0.name, $0.summary) }) }.completingPath(),
     faultVerb("pause", help: "Pause a real node's process without losing its in-memory state."),
     switching("present", help: HelpText("Turn presenter mode on or off", "It shows the keys you press and a banner for each event.")) {
       $0.present($1 ?? !$0.session.presenter.isOn)
     },
-    performing("quit", help: HelpText("Quit", "Asks first if there are unsaved changes.")) { $0.dispatch(.leaveRun(opening: nil)) },
+    performing("quit", help: HelpText("Quit", "The next start offers to reopen your work.")) { $0.dispatch(.ask(.quit)) },
     performing("reapply", help: "After going back and acting, repeat the later actions.") { $0.perform($0.session.reapplying()) }
       .repeatingActions,
     replay.repeatingActions,
     faultVerb("resume", help: "Resume a paused real node."),
     performing("rules", help: HelpText("Break a rule, and watch it fail", "Each safety rule has a short talk that shows why it is needed."))
     {
+      $0.panes.focus.showsWelcome = false
       $0.open(RulesOverlay(after: $0.title))
     },
     numbered("run NUMBER", help: "Go to another run in a trace's file.") { screen, number in
@@ -110,9 +113,16 @@ extension ScreenVerb {
     performing("tour", help: "Watch a 60-second tour.") {
       $0.session.playback.autoplay.isOn = true
       $0.session.playback.autoplay.isPaused = false
-      $0.dispatch(.replaceRun(.lesson("tour")))
+      $0.dispatch(.openPlace(.lesson("tour")))
     },
   ]
+
+  private static func captioning(_ part: EventCaption.Part, help: HelpText) -> ScreenVerb {
+    ScreenVerb(usage: "\(part.rawValue) [TEXT]", help: help) { screen, text in
+      screen.dispatch(.caption(part, text.isEmpty ? nil : text))
+      return true
+    }.inSimulations.showingRun
+  }
 
   private static func save(_ screen: inout ClusterScreen, to file: String) {
     if file.isEmpty { return screen.open(PromptOverlay.saving) }

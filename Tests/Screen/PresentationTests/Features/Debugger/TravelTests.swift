@@ -219,7 +219,7 @@ import Testing
   @Test("at 80x24 a race shows both lanes, who is ahead and each reason in full")
   func smallRace() throws {
     let driver = try ScreenDriver()
-    driver.type("FEpLPL")
+    driver.type("FEp\nLPL")
     let text = driver.picture(80, 24)
     #expect(text.contains("Fast track") && text.contains("Classic Raft"))
     #expect(text.contains("commits: fast 3/3, classic 3/3"))

@@ -67,7 +67,7 @@ import Testing
     var log = WorkLog(settings: run.settings, known: 0)
     let restored = try #require(WorkLog.run(from: log.firstLine + log.newLines(of: run), lesson: nil))
     let shared = try ShareToken.open(ShareToken(run).text).run
-    for copy in [try Run.passing(run.sessionText()), try Run.passing(run.autosaveText), shared, restored] {
+    for copy in [try Run.passing(run.sessionText()), shared, restored] {
       #expect(copy.allInputs == run.allInputs)
       #expect(copy.watched?.description == "elected")
     }

@@ -270,17 +270,6 @@ extension ScreenDriver {
     #expect(progress["what-is-a-log"]?.isFinished == true && progress["leader-election"]?.stop == 1)
   }
 
-  @Test("q in a lesson asks for confirmation and offers the other lessons") func leavingLesson() throws {
-    let driver = try ScreenDriver(lesson: "reads")
-    driver.type("q")
-    #expect(driver.shows("Your progress is saved.") && !driver.effects().contains(.quit))
-    driver.type("O")
-    #expect(driver.application.topOverlayName == GalleryOverlay.place)
-    driver.press(.escape)
-    driver.type("qq")
-    #expect(driver.effects().contains(.quit))
-  }
-
   @Test("The tour plays by itself for about a minute") func tour() throws {
     let driver = try ScreenDriver()
     driver.command("tour")

@@ -81,14 +81,15 @@ import Testing
     #expect(driver.application.run.branch == 0 && status.contains("live"), "\(status)")
   }
 
-  @Test("autosaves the user's actions, but not the cluster's own events") func autosave() {
-    #expect(driver.application.takeAutosaveUpdate().branches.isEmpty)
+  @Test("keeps the user's actions, and writes nothing for the cluster's own events") func copy() throws {
+    #expect(!driver.application.hasPlaceUpdates)
     driver.type("t")
-    #expect(driver.application.takeAutosaveUpdate().writes.map(\.branch) == [1])
+    let reopened = try ScreenDriver.reopening(try driver.copy()).application.run
+    #expect(reopened.bookmark == driver.application.run.bookmark && reopened.allInputs.last == driver.application.run.allInputs.last)
+    #expect(reopened.cluster.nodes.map { $0.fingerprint() } == driver.application.run.cluster.nodes.map { $0.fingerprint() })
     driver.type("G")
     advance(ticks: 5)
-    let update = driver.application.takeAutosaveUpdate()
-    #expect(update.branches == [1] && update.writes.isEmpty)
+    #expect(!driver.application.hasPlaceUpdates)
   }
 
   @Test("reports its lag and any missing input") func trouble() {

@@ -52,7 +52,7 @@ import Testing
 
   @Test("Both boards of a race start at the last proposal, also after a leader change") func inStep() throws {
     let driver = try ScreenDriver()
-    driver.type("vFpLKLPLpL")
+    driver.type("vFp\nLKLPLp\nL")
     #expect(driver.picture(100, 30).ranges(of: /(propose|forward) u/).count == 2)
   }
 

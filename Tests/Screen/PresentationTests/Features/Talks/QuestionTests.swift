@@ -119,17 +119,15 @@ import UserFiles
     #expect(driver.application.run.requestCount == 0)
   }
 
-  @Test("The autosave of a load replays it, also on a branch and after a rejected input") func autosave() throws {
+  @Test("The copy of a load replays it, also on a branch and after a rejected input") func autosave() throws {
     var run = driver.application.run
     run.apply(.restart(2))
     run.apply(.tick(nil))
     run.seek(to: run.cursor - 1)
     driver.application = ClusterScreen(run: run)
     driver.command("load 40 with crashes")
-    let text = try #require(driver.application.takeAutosaveUpdate().writes.last).text
-    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "autosave"), file: "autosave")
-    #expect(runner.runToEnd() == .passed(eventCount: driver.application.eventCount - 1, expectationCount: 0))
-    #expect(runner.run.results(0..<40) == driver.application.run.results(0..<40))
+    let reopened = try ScreenDriver.reopening(try driver.copy()).application.run
+    #expect(reopened.results(0..<40) == driver.application.run.results(0..<40))
   }
 
   @Test("Completions of latency say what comes next") func latency() {

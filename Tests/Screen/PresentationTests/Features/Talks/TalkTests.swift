@@ -224,7 +224,10 @@ import Testing
   private func reopened(_ driver: ScreenDriver) throws -> ScreenDriver {
     driver.command("save talk.fastraft")
     guard case .save(_, let text)? = driver.effects().last else { throw CancellationError() }
-    return try talk(text)
+    let reopened = ScreenDriver.opening()
+    try reopened.application.load(scenario: text, from: "talk.fastraft")
+    reopened.application.present(true)
+    return reopened
   }
 
   @Test(arguments: Sample.last(1, of: ["", "5\n", "9\n", "10\n", "G"])) func savingKeepsTheSlides(keys: String) throws {
@@ -252,7 +255,7 @@ import Testing
   }
 
   @Test func theManualsTalkPlays() throws {
-    let page = try SourceTree.text("Documentation/Guides/Teaching.md")
+    let page = try SourceTree.text("Documentation/Reference/Scenarios.md")
     let file = try #require(page.firstMatch(of: /```\n(# One request[^`]+)```/)).1
     #expect(slides(of: try talk(String(file))).count == 4)
   }

@@ -1,4 +1,5 @@
 import Narration
+import Raft
 import Runs
 import Simulation
 import TerminalUI
@@ -30,6 +31,8 @@ struct ActionsOverlay: ListDialog {
   let shape: DialogShape = .view(.actions, height: 12)
   var cursor = ListCursor()
   private var actions: [RunAction] = []
+  /// For each of them, the nodes that its staging has left out.
+  private var missedNodes: [[NodeID]] = []
   private var laterCount: Int = 0
   private var revision: Revision?
   private var shownPosition: RunPosition?
@@ -51,7 +54,9 @@ struct ActionsOverlay: ListDialog {
   mutating func follow(_ context: RenderContext) {
     guard let run = context.source.run, run.position != shownPosition else { return }
     shownPosition = run.position
-    actions = run.actions
+    let rows = run.actionRows
+    actions = rows.map { $0.action }
+    missedNodes = rows.map { $0.missedNodes }
     laterCount = run.laterActions.count
     revision = run.revision
     let former = current
@@ -104,7 +109,8 @@ struct ActionsOverlay: ListDialog {
     let time = action.timeText.padded(toColumns: Self.timeWidth, .right)
     let isFuture = action.event > context.cursor
     let command = StyledText(action.text(using: context.ui.names), isFuture ? .dim : .text, action.isRequest ? [] : .bold)
-    return .row(StyledText("event \(event) \(time)  ", .dim) + command)
+    let staging = missedNodes[row].isEmpty ? "" : "  dropped for \(nodeNames(missedNodes[row]))"
+    return .row(StyledText("event \(event) \(time)  ", .dim) + command + StyledText(staging, .dim))
   }
 }
 

@@ -56,7 +56,7 @@ extension Session {
     let text = "This is a new branch, and \(source) is kept. Press \(keys.name(of: .undo)) to undo."
     let arrival = inSimulation { simulation in
       simulation.run = revised.run
-      simulation.autosave.noteChange(at: Bookmark(branch: revised.run.branch, event: revised.run.eventCount))
+      simulation.actionCount += 1
       return [.rest, .showNewest]
     }
     guard let line = revised.nextLine else {

@@ -7,6 +7,9 @@ import TextFormats
 enum ContentsRow: Sendable {
   case chapter(Course.Chapter, position: Int)
   case item(Course.Item)
+  /// The heading of the user's earlier work.
+  case earlierWork(count: Int)
+  case earlier(EarlierPlace)
   /// The title of a group of results.
   case heading(String, count: Int)
   case page(FoundPage)
@@ -18,18 +21,19 @@ enum ContentsRow: Sendable {
 
   var isHeading: Bool {
     switch self {
-    case .chapter, .heading: true
-    case .item, .page, .term: false
+    case .chapter, .earlierWork, .heading: true
+    case .item, .earlier, .page, .term: false
     }
   }
 
   /// What choosing the row does, once its list has closed.
   var screenActions: [ScreenAction] {
     switch self {
-    case .item(let item): [.replaceRun(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
-    case .page(let page): [.replaceRun(.lesson(page.address))]
+    case .item(let item): [.openPlace(item.kind == .lesson ? .lesson(item.name) : .scenario(item.name))]
+    case .page(let page): [.openPlace(.lesson(page.address))]
     case .term(let entry): [.line("explain \(entry.word)")]
-    case .chapter, .heading: []
+    case .earlier(let place): [.ask(.open(path: place.path))]
+    case .chapter, .earlierWork, .heading: []
     }
   }
 
@@ -41,7 +45,8 @@ enum ContentsRow: Sendable {
 
   private var description: String {
     switch self {
-    case .chapter, .heading: ""
+    case .chapter, .earlierWork, .heading: ""
+    case .earlier(let place): place.path
     case .item(let item): item.summary
     case .page(let page): page.excerpt
     case .term(let entry): entry.text
@@ -52,6 +57,8 @@ enum ContentsRow: Sendable {
     switch self {
     case .chapter(let chapter, _): (chapter.number.map { "\($0)" } ?? " ") + " " + chapter.title
     case .item(let item): (item.isExercise ? "  Exercise: " : "") + (item.title.isEmpty ? item.name : item.title)
+    case .earlierWork: "  Your earlier work"
+    case .earlier(let place): place.label
     case .heading(let title, _): title
     case .page(let page): page.title
     case .term(let entry): entry.word
@@ -85,7 +92,8 @@ enum ContentsRow: Sendable {
     case .item(let item):
       guard item.kind == .lesson, let mark = progress[item.name], !mark.isFinished else { return item.effort }
       return "\(mark.stop)/\(mark.count)  \(item.effort)"
-    case .heading(_, let count): return "\(count)"
+    case .earlier(let place): return place.age
+    case .earlierWork(let count), .heading(_, let count): return "\(count)"
     case .page(let page): return page.lesson.name
     case .term: return ""
     }

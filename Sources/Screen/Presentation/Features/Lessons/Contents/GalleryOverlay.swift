@@ -11,7 +11,7 @@ struct GalleryOverlay: SearchableList {
     + KeyHintSpec.close(openedBy: .gallery)
   static let openingKey = OpeningKey(
     [.character("O")], .gallery, .program, "contents",
-    "Browse the lessons, exercises and scenarios."
+    "Browse the lessons, exercises and scenarios, and your earlier work."
   ) { _ in [.open(GalleryOverlay())] }
 
   private static let heightMax: Int = 28
@@ -19,6 +19,8 @@ struct GalleryOverlay: SearchableList {
   /// The click targets of the two rows that scroll the list.
   private static let earlierRows: Int = -1
   private static let laterRows: Int = -2
+  /// The user's earlier work unfolds like a chapter.
+  private static let earlierWorkPosition: Int = -1
 
   /// Whether the selection has been placed. That needs a context, which the overlay does not have when it is created.
   private var hasStarted: Bool = false
@@ -37,7 +39,8 @@ struct GalleryOverlay: SearchableList {
 
   private func rows(_ context: RenderContext) -> [ContentsRow] {
     if isSearching { return results }
-    var rows: [ContentsRow] = []
+    var rows: [ContentsRow] = context.earlierPlaces.isEmpty ? [] : [.earlierWork(count: context.earlierPlaces.count)]
+    if unfoldedChapter == Self.earlierWorkPosition { rows += context.earlierPlaces.map { .earlier($0) } }
     for (position, chapter) in context.course.chapters.enumerated() {
       rows.append(.chapter(chapter, position: position))
       if position == unfoldedChapter { rows += chapter.items.map { .item($0) } }
@@ -81,14 +84,17 @@ struct GalleryOverlay: SearchableList {
     switch rows(context).dropFirst(cursor.selected).first {
     case nil: return [.close, .problem("Nothing in the contents matches “\(filter.text ?? "")”.")]
     case .heading?: cursor.selected += 1
-    case .chapter(_, let position)? where position == unfoldedChapter: unfoldedChapter = nil
-    case .chapter(_, let position)?:
-      unfoldedChapter = position
-      // Each chapter above is folded into one row. Scroll to this one's heading, and select its first item.
-      cursor = ListCursor(selected: position + 1, offset: position)
+    case .chapter(_, let position)?: toggle(position, headingRow: position + (context.earlierPlaces.isEmpty ? 0 : 1))
+    case .earlierWork?: toggle(Self.earlierWorkPosition, headingRow: 0)
     case let row?: return [.close] + row.screenActions
     }
     return []
+  }
+
+  /// - Parameter headingRow: Its row once each chapter above is folded.
+  private mutating func toggle(_ chapter: Int, headingRow: Int) {
+    unfoldedChapter = chapter == unfoldedChapter ? nil : chapter
+    if unfoldedChapter != nil { cursor = ListCursor(selected: headingRow + 1, offset: headingRow) }
   }
 
   mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {

@@ -5,9 +5,12 @@ struct ConfirmationOverlay: TextDialog {
   static let place = "a question"
   static let allKeyHints = [
     KeyHintSpec(.confirm, label: "yes"), KeyHintSpec(.stay, label: "no"), KeyHintSpec(.help, label: "help", place: .bar),
-    KeyHintSpec(.leave, label: "answer no and quit", place: .help),
   ]
-  static let bindings = [KeyBinding(onTop: [.character("y")], .confirm, "In a confirmation: answer yes.")]
+  static let bindings = [
+    KeyBinding(onTop: [.character("y")], .confirm, "In a confirmation: answer yes."),
+    KeyBinding(onTop: [.escape, .character("n"), .character("q")], .stay, "In a confirmation: answer no."),
+  ]
+  private static let quittingTitle: String = "Quit and lose your latest changes?"
 
   let title: String
   let lines: [String]
@@ -43,10 +46,18 @@ struct ConfirmationOverlay: TextDialog {
     self.init("Replay with \(settings)?", lines, yes: "replay", [.replay(settings: settings, then: nextLine)])
   }
 
+  /// Asks whether to quit although the copy of a place could not be written.
+  init(quittingDespite problem: String) {
+    let lines: [String] = ["They could not be kept: \(problem).", ":save FILE can write the run somewhere else."]
+    self.init(Self.quittingTitle, lines, yes: "quit", [.ask(.quitAnyway)])
+  }
+
+  var isAboutQuitting: Bool { title == Self.quittingTitle }
+
   var keyHints: [KeyHintSpec] { [KeyHintSpec(.confirm, label: answer)] + Self.allKeyHints.dropFirst() }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
-    [.confirm: [.close] + screenActions, .leave: [.close, .main(.leave)]]
+    [.confirm: [.close] + screenActions]
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
