@@ -41,9 +41,9 @@ export class Address {
   follow({ place, showsContents: isContents, mode, layout }, isLatest) {
     const { kind, name, title, pageNumber } = describePlace(place);
     this.pagesLink = linkTo(kind, name);
-    // A dialog may be asking whether to leave unsaved changes for the new address.
-    const isAsking = mode !== "main" && !isContents;
-    if (this.isFollowed && (!isLatest || isAsking)) return;
+    // The address stays as it is while a race or a dialog covers what it has opened.
+    const isCovered = mode !== "main" && !isContents;
+    if (this.isFollowed && (!isLatest || isCovered)) return;
     const isOpening = layout === "opening";
     const subject = `${kind} ${name} ${title} ${pageNumber}`;
     const isSameSubject = subject === this.shown.subject;
