@@ -30,7 +30,8 @@ extension Replica {
     leadership.forwarded.add(batch, of: proposer, neededFrom: neededFrom)
   }
 
-  /// Adds the places of forwarded entries to the queued appends that return them. Doing this once for each merged append saves work.
+  /// Tells each proposer at which indexes its forwarded entries were appended, in the context of the queued appends that carry them.
+  /// Doing this once for each merged append saves work.
   mutating func addPlacementsToAppends() {
     withLeadership { replica, leadership in
       if leadership.forwarded.isEmpty { return }
@@ -45,7 +46,7 @@ extension Replica {
     }
   }
 
-  /// Takes the places of this node's proposals from an append that it has accepted.
+  /// Learns from an accepted append at which indexes the leader put this node's forwarded proposals.
   mutating func takePlacements(from append: Message) {
     if config.rules.legacy.forwardsWithoutNumbers { return }
     let context: [UInt8] = append.context

@@ -45,7 +45,7 @@ package enum TrackMode: String, Hashable, Sendable {
     }
     settings.options[.direct] = !Self.indirect.contains(self)
     settings.recordsDecisions = false
-    settings.yieldsUnderContention = true
+    settings.yieldsUnderContention = self != .fast
     return settings
   }
 }
