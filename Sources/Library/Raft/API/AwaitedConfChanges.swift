@@ -13,17 +13,19 @@ struct AwaitedConfChanges: Sendable {
   /// The first change, if the application has advanced past it.
   var unanswered: LogIndex? { advanced.isEmpty ? nil : indexes.first }
 
+  /// Notes the membership changes among the committed entries of a `Ready`. The application must apply or reject each.
   mutating func noteDelivered(_ entries: [Entry]) {
     for position in entries.indices where entries[position].kind.isConfChange { indexes.append(entries[position].index) }
   }
 
-  /// Returns those of `entries` that count as applied now, and keeps the others.
+  /// Takes the entries that the application has finished with, and returns those before the first membership change that it has yet to
+  /// apply or reject. Only those count as applied, and the others are kept.
   mutating func advance(past entries: [Entry]) -> [Entry] {
     advanced += entries
     return takeApplied()
   }
 
-  /// Returns the entries that count as applied now that the first change is.
+  /// Notes that the application has applied or rejected the oldest change, and returns the entries that now count as applied.
   mutating func noteApplied() -> [Entry] {
     indexes.removeFirst()
     ticks = 0
@@ -34,6 +36,7 @@ struct AwaitedConfChanges: Sendable {
     if !advanced.isEmpty { ticks = min(ticks + 1, tickCountMax) }
   }
 
+  /// Removes and returns the finished entries that precede the oldest outstanding membership change.
   private mutating func takeApplied() -> [Entry] {
     let end: LogIndex = indexes.first ?? .max
     let applied: [Entry] = Array(advanced.prefix { $0.index < end })
@@ -60,7 +63,8 @@ extension AwaitedConfChanges: StateArchivable {
 }
 
 extension RawNode {
-  /// Warns once of a change that stays unanswered. The node cannot tell a slow application from one that has skipped the change.
+  /// Warns once if the application has advanced past a membership change, but has not applied or rejected it for an election timeout. The
+  /// node cannot tell a slow application from one that has skipped the change.
   mutating func tickAwaitedConfChanges() {
     awaitedChanges.tick()
     guard let index: LogIndex = awaitedChanges.unanswered else { return }

@@ -18,6 +18,7 @@ public struct ProposalTracker: Sendable {
     /// The payload if the proposal was forwarded, or nil if this node appended it as the leader.
     var forwardedPayload: [UInt8]?
 
+    /// The proposal's outcome, given the entry that has committed at its index.
     func outcome(once entry: Entry) -> ProposalOutcome {
       // Compare content IDs if the proposal has one, because recovery changes an entry's term but preserves its content ID (rule R10).
       let isSame: Bool = content.isNone ? entry.term == term : entry.content == content
@@ -80,6 +81,7 @@ public struct ProposalTracker: Sendable {
     return count
   }
 
+  /// Files a proposal under what will identify it in a `Ready`: its content ID, its index, or its number as a forwarded proposal.
   private mutating func track(_ number: UInt64, _ receipt: ProposalReceipt, payload: [UInt8]) {
     switch receipt {
     case .fast(let content): fast[content] = number
@@ -135,6 +137,7 @@ public struct ProposalTracker: Sendable {
     forwarded = forwarded.filter { isKept($0.value.number) }
   }
 
+  /// Adds the outcome of a fast proposal to `outcomes` and stops tracking it, if it is tracked.
   private mutating func end(_ content: ContentID, _ outcome: ProposalOutcome, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
     if let number = fast.removeValue(forKey: content) { outcomes.append((number, outcome)) }
   }
@@ -150,12 +153,15 @@ public struct ProposalTracker: Sendable {
     forwarded = [:]
   }
 
+  /// Tracks a forwarded proposal by its index, now that the leader has said where it appended it. `placement.number` is the node's number
+  /// from the receipt, and `own.number` is the tracking number that the caller knows.
   private mutating func place(_ placement: Placement) {
     guard let own: Forwarded = forwarded.removeValue(forKey: placement.number) else { return }
     let placed = Appended(number: own.number, term: placement.position.term, content: placement.content, forwardedPayload: own.payload)
     appended[placement.position.index, default: []].append(placed)
   }
 
+  /// Settles the proposals that were appended at a committed entry's index, by whether each is that entry.
   private mutating func compare(_ entry: Entry, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
     guard let proposals: [Appended] = appended.removeValue(forKey: entry.index) else { return }
     for proposal in proposals { outcomes.append((proposal.number, proposal.outcome(once: entry))) }

@@ -13,7 +13,8 @@ extension RawNode {
     }
   }
 
-  /// Rule D3: counts the entries of the apply thread's response as applied only up to the first unanswered membership change.
+  /// Steps the apply thread's response, but counts its entries as applied only up to the first membership change that the application has
+  /// neither applied nor rejected (rule D3).
   mutating func stepWhileAwaitingChange(_ response: Message) throws(RaftError) {
     try replica.validate(response)
     var counted: Message = response
@@ -26,6 +27,7 @@ extension RawNode {
       || !replica.messagesAfterAppend.isEmpty
   }
 
+  /// Builds the message that asks the append thread to do the write of `ready`, with the messages to send once that is durable.
   private mutating func appendMessage(for ready: Ready, writesNewTerm: Bool) -> Message {
     var message = Message(
       kind: .storageAppend, to: .localAppendThread, from: replica.id, entries: ready.entries, fastPath: replica.fastPath)
@@ -65,6 +67,7 @@ extension RawNode {
     )
   }
 
+  /// Builds the `storageAppendResponse` that tells this node that all its unstable state, and `snapshot`, have been written.
   mutating func appendResponse(snapshot: Snapshot?) -> Message {
     writeAcknowledgement().message(to: replica.id, fastPath: replica.fastPath, snapshot: snapshot)
   }

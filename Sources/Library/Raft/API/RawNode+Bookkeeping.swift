@@ -15,16 +15,18 @@ extension RawNode {
 }
 
 extension RawNode {
+  /// Whether the node has already accepted this forwarded proposal, so that the message is a duplicate from the network.
   func isRepeated(_ proposal: Message) -> Bool {
     guard replica.haltReason == nil, let numbers: Range<UInt64> = proposal.proposalNumbers else { return false }
     return books?.wrappedValue.forwards.containsAny(of: numbers, from: proposal.from) == true
   }
 
+  /// Remembers the numbers of a forwarded proposal, so that a duplicate of it is dropped.
   mutating func noteAccepted(_ proposal: Message) {
     if let numbers: Range<UInt64> = proposal.proposalNumbers { books?.wrappedValue.forwards.add(numbers, from: proposal.from) }
   }
 
-  /// Notes the result of the membership change at `index`.
+  /// Records the membership that the change at `index` has produced, for ``membership(at:)``, and drops the records that are out of date.
   mutating func noteChange(from former: ConfState, to members: ConfState, at index: LogIndex) {
     guard books != nil else { return }
     let lastCompacted: LogIndex = replica.log.storage.firstIndex() - 1
@@ -34,6 +36,8 @@ extension RawNode {
     books?.wrappedValue.forwards.forget { members.names($0) && !former.names($0) }
   }
 
+  /// Records the membership of the snapshot in `ready`, and gives its read states the application's own contexts again, dropping those that
+  /// no read waits for.
   @inline(never)
   mutating func keepBooks(on ready: inout Ready) {
     guard books != nil else { return }
@@ -45,7 +49,8 @@ extension RawNode {
     ready.readStates = ready.readStates.compactMap { books?.wrappedValue.reads.finish($0) }
   }
 
-  /// Call this after the tick has been recorded, because it may give the node further inputs.
+  /// Expires old reads, and ends the leader's wait for snapshots whose delivery the application has never reported. Call this after the
+  /// tick has been recorded, because it may give the node further inputs.
   mutating func tickBooks() {
     let electionTicks: Int = replica.config.electionTicks
     books?.wrappedValue.reads.tick(electionTicks: electionTicks)

@@ -60,6 +60,8 @@ extension RawNode where Store == MemoryStorage {
 }
 
 extension Leadership {
+  /// For model checking: clears the leader's timers, and the indexes that the log has already passed, so that equivalent states become
+  /// equal.
   fileprivate mutating func eraseTimersAndStaleIndexes(_ log: RaftLog, keepsNoop: Bool) {
     // The timer values are irrelevant, because the search triggers a timeout by delivering all the required ticks at once.
     heartbeatElapsed = 0

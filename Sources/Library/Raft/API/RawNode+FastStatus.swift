@@ -25,6 +25,7 @@ extension Replica {
     }
   }
 
+  /// Lists the values that compete for an index with their voters, most votes first. `decided` is the leader's entry there, if it has one.
   private func candidates(
     of tally: PossibleEntries.Tally, decided: Entry?, _ possibleEntries: PossibleEntries
   ) -> [FastTally.Candidate] {

@@ -66,6 +66,7 @@ extension RawNode {
     if recorder.note(input, &replica) { beginRecording() }
   }
 
+  /// Gives the recorder a copy of the node and its storage, from which later inputs can be replayed.
   private func beginRecording() {
     do throws(StorageError) {
       replica.recorder?.begin(with: try RawNode<MemoryStorage>(copying: self))

@@ -12,13 +12,15 @@ extension RawNode {
     return consume ready
   }
 
-  /// The `Ready` is passed `inout` only to avoid copying it.
+  /// Traces a `Ready`, which is `inout` only to avoid a copy. `isWritten` says whether a ``traceWrite()`` will follow for it: always with
+  /// synchronous writes, and otherwise only if it has a message for the append thread.
   @inline(never)
   private mutating func trace(_ ready: inout Ready) {
     let isWritten = !isAsync || ready.messages.contains { $0.kind == .storageAppend }
     replica.trace(.ready, in: .full, .work(committed: ready.committedEntries, isWritten: isWritten))
   }
 
+  /// Fills `ready` with the pending writes, committed entries, results and messages, and marks them as handed to the application.
   private mutating func collect(into ready: inout Ready) {
     replica.trace(.ready, in: .etcd)
     if replica.log.unstable.hasNextEntries { ready.entries = replica.log.unstable.nextEntries }
@@ -45,7 +47,8 @@ extension RawNode {
     }
   }
 
-  /// Rule E10.5: an application may recognize its proposal by the content ID in the receipt, wherever it commits. This copies the array.
+  /// Clears the mark from the content IDs of entries that the leader moved to a later index, so that the application finds the ID from its
+  /// receipt (rule E10.5). This copies the array.
   @inline(never)
   private static func restoreProposedIDs(in entries: inout [Entry]) {
     for position in entries.indices where entries[position].content.isMoved {
@@ -73,7 +76,7 @@ extension RawNode {
     replica.config.deliversUnwrittenEntries || isFounding || replica.broken.contains(.unwrittenEntriesApplied)
   }
 
-  /// Whether the first `Ready` delivers the unwritten bootstrap, against rule D7.
+  /// Whether this is a replay of a release whose first `Ready` delivered the bootstrap's entries before they were written (see rule D7).
   @inline(__always)
   private var isFounding: Bool {
     replica.config.rules.legacy.foundsInOneReady && replica.durableTerm == 0 && !isAsync && replica.term == 1 && replica.leader == noNode
@@ -84,6 +87,7 @@ extension RawNode {
     replica.broken.isEmpty ? [] : replica.messages.filter { replica.broken.sendsBeforeDurable($0.kind) && $0.to != replica.id }
   }
 
+  /// Adds the soft and hard state to `ready` if they have changed, and works out whether its write must be synced.
   private mutating func takeState(into ready: inout Ready) {
     let softState = replica.softState
     if softState != previousSoftState {

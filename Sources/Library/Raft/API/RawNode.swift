@@ -283,6 +283,7 @@ extension RawNode {
     if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.stableSequence) }
   }
 
+  /// Validates and steps a message on a node that has the fast track on. It ignores or rejects a peer that has it off (rule R17).
   @inline(__always)
   private mutating func stepWithFastTrack(_ message: Message) throws(RaftError) {
     if !message.fastPath && message.kind.demandsSameFastPath && replica.demandsFastPathOfPeers {
@@ -330,6 +331,7 @@ extension RawNode {
     stepSnapshotStatus(of: id, succeeded: succeeded)
   }
 
+  /// Tells the leader whether a snapshot has reached a follower, so that it resumes probing that follower.
   mutating func stepSnapshotStatus(of id: NodeID, succeeded: Bool) {
     try? replica.step(Message(kind: .snapshotStatus, from: id, reject: !succeeded))
     replica.checkInvariantsIfEnabled()

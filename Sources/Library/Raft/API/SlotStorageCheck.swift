@@ -1,8 +1,8 @@
 /// Detects an application that does not store ``Ready/slotWrites``, such as one that keeps etcd/raft's loop. Its votes would promise entries
 /// that a restart loses (rule R11).
 ///
-/// Until the node has found a slot in its storage, votes leave only with a write after which it has no slots. Whatever they promise is then
-/// in the log. Only nodes from the public initializer do this. It delays messages but changes no state, so a replay need not repeat it.
+/// Until the storage has shown a slot, the node looks there for one that it has just filled (the *probe*), and holds its fast votes back
+/// meanwhile. Only nodes from the public initializer do this. It delays messages but changes no state, so a replay need not repeat it.
 struct SlotStorageCheck: Sendable {
   /// A slot to look for.
   struct Probe: Sendable {
@@ -21,11 +21,14 @@ struct SlotStorageCheck: Sendable {
 
   var isWaiting: Bool { probe != nil }
 
+  /// Ends the check that the application stores ``Ready/slotWrites``, because the storage has shown a slot or can never show one. Fast
+  /// votes are no longer held back.
   mutating func finish() {
     isActive = false
     probe = nil
   }
 
+  /// Moves the fast votes from `messages` to `heldVotes`, where they wait until the storage has shown that it keeps the entries voted for.
   mutating func holdVotes(in messages: inout [Message]) {
     let isVote: (Message) -> Bool = { $0.kind == .fastVote && !$0.reject }
     heldVotes += messages.filter(isVote)
@@ -34,7 +37,7 @@ struct SlotStorageCheck: Sendable {
 }
 
 extension RawNode {
-  /// Whether the next `Ready` may release the votes that are held.
+  /// Whether the next `Ready` may send the fast votes that were held back until the storage showed that it keeps slots.
   var hasVotesToRelease: Bool {
     if replica.haltReason != nil { return false }
     if !slotCheck.isWaiting { return true }
@@ -42,7 +45,8 @@ extension RawNode {
     return isAsync && (try? replica.log.storage.initialState())?.slots.isEmpty == false
   }
 
-  /// Holds the votes of `ready` back while a slot has not been found, and otherwise adds the held ones to it.
+  /// Runs the check that the application stores ``Ready/slotWrites``: picks a slot to look for in the storage, and holds the fast votes of
+  /// `ready` back meanwhile. Afterwards, adds the held votes to `ready`.
   mutating func exchangeHeldVotes(in ready: inout Ready) {
     if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.stableSequence) }
     if slotCheck.isActive && !slotCheck.isWaiting && !replica.slots.isEmpty {
@@ -55,7 +59,8 @@ extension RawNode {
     }
   }
 
-  /// With synchronous writes, the node's own votes are not in `ready`. It counts them in `advance()`, after the check.
+  /// Holds back the fast votes in `ready`, including those that would follow an asynchronous write. With synchronous writes, the node's
+  /// votes to itself are not in `ready`: it counts them in `advance()`, after the check.
   private mutating func holdVotes(in ready: inout Ready) {
     slotCheck.holdVotes(in: &ready.messages)
     for position in ready.messages.indices where ready.messages[position].kind == .storageAppend {
@@ -63,7 +68,8 @@ extension RawNode {
     }
   }
 
-  /// A vote may depend on any write so far, so the votes wait for the write of `ready`, even if that is empty.
+  /// Adds the fast votes that were held back to `ready`. A vote may depend on any write so far, so they wait for the write of `ready`, even
+  /// if that is empty.
   private mutating func releaseVotes(into ready: inout Ready) {
     let votes: [Message] = slotCheck.heldVotes
     slotCheck.heldVotes = []
@@ -78,7 +84,8 @@ extension RawNode {
     }
   }
 
-  /// Looks for the probed slot, and halts the node if it is missing although the application has done the writes up to `sequence`.
+  /// Checks that the application stores ``Ready/slotWrites``: halts the node if the storage has no slot, although the writes up to
+  /// `sequence` are done and should have left the probed one.
   ///
   /// The storage may already show later writes. The node's memory says nothing about which, so only the storage is consulted.
   mutating func checkSlotIsStored(through sequence: UInt64) {

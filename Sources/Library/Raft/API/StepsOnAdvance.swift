@@ -19,7 +19,7 @@ struct StepsOnAdvance: Sendable {
     return all
   }
 
-  /// Passes the steps to `replica` and removes them.
+  /// Steps the node's messages to itself, queues those for peers, and then acknowledges the write and the applied entries.
   @inline(__always)
   mutating func drain(into replica: inout Replica) {
     if !messages.isEmpty {

@@ -6,8 +6,9 @@ extension Storage {
     // Look at the log first, because a storage may create its snapshot on demand.
     let changes: [Entry] = try confChanges(after: 0, through: applied)
     guard !changes.isEmpty, let snapshot: Snapshot = try availableSnapshot() else { return stored }
-    // The changes alone would name only some of the voters.
+    // Without the snapshot's voters to start from, replaying the later changes would yield only some of the voters.
     if stored.voters.isEmpty && snapshot.index > 0 { return stored }
+    // A storage that does not say which membership it returns may already include the changes after the snapshot.
     let mayBeCurrent: Bool = membershipSource == .unspecified && !stored.voters.isEmpty
     if mayBeCurrent && stored != snapshot.confState { return stored }
 
@@ -43,6 +44,7 @@ extension Storage {
     let stored: ConfState
     do { stored = try initialState().confState } catch { throw .storage(error) }
     let startsFromSnapshot: Bool = membershipSource != .applied && stored == snapshot.confState
+    // The node would deliver membership changes again that the snapshot's membership already includes.
     let wouldRepeatChanges: Bool = startsFromSnapshot && !coveredChanges.isEmpty
     if lacksEntries || wouldRepeatChanges {
       throw .halted(

@@ -28,6 +28,7 @@ extension Node {
 
   private func cancelApply(_ id: UInt64) { waitingApplies.removeValue(forKey: id)?.continuation.resume(throwing: CancellationError()) }
 
+  /// Resumes the tasks in ``waitUntilApplied(_:)`` whose indexes have now been applied.
   func resumeApplies() {
     let applied: LogIndex = raw.replica.log.applied
     if applied == knownApplied { return }

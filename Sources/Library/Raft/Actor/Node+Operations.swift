@@ -12,6 +12,7 @@ extension Node {
     tickWaiters()
   }
 
+  /// Retries the reads that are unanswered, and ends the `commit` calls whose time is up.
   private func tickWaiters() {
     if !waitingReads.isEmpty { tickReads() }
     for id in commits.tick() { waitingProposals[id] = nil }
@@ -58,6 +59,7 @@ extension Node {
     }
   }
 
+  /// Steps the snapshot message that was held back, once the application has applied the configuration change before it.
   func releaseHeldSnapshot() {
     guard let message: Message = heldSnapshot, !isStopped, !raw.isApplyingConfChange else { return }
     heldSnapshot = nil
@@ -104,12 +106,14 @@ extension Node {
   /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.
   public func takeDecisions() -> [Decision] { raw.takeDecisions() }
 
+  /// Runs `body` on the node unless it is stopped, and then resumes the tasks that can make progress.
   private func change(_ body: (inout RawNode<Store>) -> Void) {
     if isStopped { return }
     body(&raw)
     resumeWaiters()
   }
 
+  /// Like `change`, but throws if the node is stopped or halted, or if `body` does.
   private func attempt(_ body: (inout RawNode<Store>) throws(RaftError) -> Void) throws(RaftError) {
     try requireRunning()
     if let reason = raw.haltReason { throw .halted(reason) }

@@ -24,6 +24,7 @@ extension Node {
     }
   }
 
+  /// Proposes the payload of the waiting `commit` call `id`, and tracks its outcome. If the proposal is refused, the call throws.
   func submitCommit(_ id: UInt64, payload: [UInt8]) {
     do throws(RaftError) {
       try requireRunning()

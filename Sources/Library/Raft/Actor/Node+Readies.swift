@@ -65,6 +65,7 @@ extension Node {
     return try result.get()
   }
 
+  /// Takes the next `Ready` if there is one, and first answers the `commit` and `readIndex` calls that it settles.
   private func takeReady() -> Ready? {
     guard !isReadyOutstanding, raw.haltReason == nil, raw.hasReady() else { return nil }
     var ready = raw.ready()

@@ -31,6 +31,7 @@ struct WaitingCommits {
     idsByNumber[number] = id
   }
 
+  /// Resumes the calls whose proposals `ready` settles.
   mutating func deliverOutcomes(in ready: Ready) {
     if idsByNumber.isEmpty { return }
     for (number, outcome) in tracker.outcomes(in: ready) {

@@ -16,7 +16,7 @@ extension FastHandover: StateArchivable {
     receipt = index == 0 ? .forwarded(leader: leader) : .appended(index: index, term: term, content: appended)
   }
 
-  /// Archives what ``serialize(with:)`` leaves out, because recordings without rule D4 don't have it.
+  /// Archives the number of the forwarded proposal. ``serialize(with:)`` leaves it out, because recordings without rule D4 don't have it.
   mutating func serializeProposalNumber(through archive: inout some StateArchive) {
     guard case .forwarded(let leader, var number) = receipt else { return }
     archive.serialize(&number, blank: 0) { $0.serialize(&$1) }

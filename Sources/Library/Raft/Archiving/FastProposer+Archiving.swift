@@ -66,6 +66,7 @@ extension FastProposer {
     for position in inFlight.indices { archive.serialize(natural: &inFlight[position].age) }
   }
 
+  /// Archives the state for proposals that the leader may move to a later index. Only recordings with `ProtocolRules.movesLosers` have it.
   mutating func serializeMoves(through archive: inout some StateArchive) {
     archive.serialize(&isMoveOffered)
     archive.serialize(counter: &reserved)

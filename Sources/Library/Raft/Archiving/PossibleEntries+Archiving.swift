@@ -46,6 +46,7 @@ extension PossibleEntries.Vote: StateArchivable {
 }
 
 extension PossibleEntries {
+  /// Archives how long each index has been undecided. Only recordings with `ProtocolRules.commitsDirectly` have that.
   mutating func serializeAges(through archive: inout some StateArchive) {
     for position in counted.indices { archive.serialize(natural: &counted[position].age) }
   }

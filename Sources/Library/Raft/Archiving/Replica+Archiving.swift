@@ -83,6 +83,7 @@ extension Replica: StateArchivable {
     archive.serialize(&fastHandovers, blank: .blank)
   }
 
+  /// Archives the state that exists only with `ProtocolRules.usesTimedLeases`.
   private mutating func serializeLease(through archive: inout some StateArchive) {
     archive.serialize(natural: &promiseTicks)
     withLeadership { archive.serialize(&$1.lease) }
@@ -114,6 +115,7 @@ extension Replica: StateArchivable {
     for position in tracker.progress.indices { archive.serialize(counter: &tracker.progress[at: position].resendThrough) }
   }
 
+  /// Archives the numbers of forwarded proposals, and where the leader has appended them. Recordings without rule D4 don't have these.
   private mutating func serializeForwarding(through archive: inout some StateArchive) {
     archive.serialize(&nextProposalNumber)
     archive.serialize(&placements, blank: .blank)

@@ -14,7 +14,7 @@ struct OpenReads: Sendable {
   /// - Parameter firstNumber: It must be far from the numbers of the node's earlier runs.
   init(firstNumber: UInt64) { nextNumber = firstNumber }
 
-  /// Returns the context with which the read travels.
+  /// Registers a read, and returns its context with a unique number appended. The read travels with that context.
   mutating func begin(context: [UInt8]) -> [UInt8] {
     let number: UInt64 = nextNumber
     nextNumber &+= 1
@@ -33,6 +33,7 @@ struct OpenReads: Sendable {
     return ReadState(index: answer.index, requestContext: context)
   }
 
+  /// Forgets the reads that have had no answer for ten to twenty election timeouts.
   mutating func tick(electionTicks: Int) {
     ticks += 1
     guard ticks / electionTicks >= Self.timeoutsMax else { return }

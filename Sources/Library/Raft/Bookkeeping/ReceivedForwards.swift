@@ -34,6 +34,7 @@ struct ReceivedForwards: Sendable {
 
   private func position(of id: NodeID) -> Int? { proposers.indices.first { proposers[$0].id == id } }
 
+  /// Extends the range that ends just before `numbers`, or starts a new one.
   private static func add(_ numbers: Range<UInt64>, to ranges: inout [Range<UInt64>]) {
     if let previous: Int = ranges.lastIndex(where: { $0.upperBound == numbers.lowerBound }) {
       ranges[previous] = ranges[previous].lowerBound..<numbers.upperBound
@@ -43,7 +44,8 @@ struct ReceivedForwards: Sendable {
     if ranges.count > rangesMax { closeOldestGap(in: &ranges) }
   }
 
-  /// Joins the oldest range to the nearest one of the same run, or forgets it if there is none.
+  /// Bounds memory by joining the oldest range to the nearest one, so that the proposal numbers between them count as received. If none is
+  /// near enough to be from the same run of the proposer, the oldest range is forgotten.
   private static func closeOldestGap(in ranges: inout [Range<UInt64>]) {
     let oldest: Range<UInt64> = ranges.removeFirst()
     let gaps: [UInt64] = ranges.map { max($0.lowerBound, oldest.lowerBound) - min($0.upperBound, oldest.upperBound) }

@@ -22,6 +22,7 @@ struct UnreportedSnapshots: Sendable {
 
   mutating func noteReport(about follower: NodeID) { waits.removeAll { $0.follower == follower } }
 
+  /// Counts one tick of the wait for news of a follower's snapshot. Returns true if the wait is over, and then doubles the next one.
   private mutating func tickWait(for follower: NodeID, electionTicks: Int) -> Bool {
     let position: Int = waits.firstIndex { $0.follower == follower } ?? waits.count
     if position == waits.count { waits.append(Wait(follower: follower)) }

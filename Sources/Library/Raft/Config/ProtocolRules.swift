@@ -69,7 +69,7 @@ extension ProtocolRules {
     return rules
   }()
 
-  /// Turns on the five rules that stored runs call `tuned`.
+  /// Turns on rules E1 to E5 and message merging, the five settings that scenarios and stored runs call `tuned`.
   package mutating func tune() {
     appendsEagerly = true
     avoidsStalls = true

@@ -26,6 +26,7 @@ struct FastRejection {
   /// Whether ``commit`` and ``occupant`` say what has become of the index.
   let reportsOutcome: Bool
 
+  /// Reads a rejection from its message. Without `trustsCommit`, the commit index in it is ignored.
   init(_ message: Message, trustsCommit: Bool) {
     sender = message.from
     index = message.index
@@ -50,7 +51,8 @@ extension Replica {
     }
   }
 
-  /// A node without the setting for a special meaning takes the message for a plain vote or rejection.
+  /// Tells which of the five uses of `fastVote` a message is. A node without the setting for a special use takes the message for a plain
+  /// vote or rejection.
   @inline(__always)
   private mutating func meaning(of message: Message) -> FastResponse {
     guard message.reject else { return countsAsCopy(message) ? .copyOfVotes(message.entries) : .votes(message.entries) }

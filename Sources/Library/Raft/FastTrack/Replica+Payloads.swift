@@ -1,6 +1,6 @@
 /// Votes and reports are compared by content ID, which is safe only if an ID never names two payloads.
 extension Replica {
-  /// The leader-approved or self-approved entry at an index.
+  /// The entry that the node has at an index: in its log or, beyond the log's end, in a slot.
   @inline(__always)
   mutating func heldEntry(at index: LogIndex) -> Entry? { index <= log.lastIndex ? log.entry(at: index) : slots.entry(at: index) }
 
@@ -12,7 +12,8 @@ extension Replica {
     halt("content ID \(known.content) is used for two payloads, at \(place)")
   }
 
-  /// Halts the node if a new leader-approved entry has the same content ID as the entry already held at its index, but a different payload.
+  /// Halts the node if an entry from the leader has the same content ID as the one in the log or slot at its index, but a different
+  /// payload.
   mutating func requireSamePayloads(_ entries: [Entry]) throws(RaftError) {
     // Most entries are beyond the end of the log and don't conflict with a self-approved entry. Check for that case first, because it needs
     // no copies.

@@ -10,7 +10,8 @@ struct ForwardedBatches: Hashable, Sendable {
 
   var isEmpty: Bool { proposers.isEmpty }
 
-  /// Adds a batch, and forgets the proposer's batches that end before `neededFrom`.
+  /// Records where a forwarded proposal of node `id` was appended. Forgets that node's batches that end before `neededFrom`, since it will
+  /// not be sent those entries again.
   mutating func add(_ batch: ForwardedBatch, of id: NodeID, neededFrom: LogIndex) {
     let position: Int = proposers.firstIndex { $0.id == id } ?? proposers.count
     if position == proposers.count { proposers.append(Proposer(id: id)) }
@@ -19,7 +20,8 @@ struct ForwardedBatches: Hashable, Sendable {
     proposers[position].batches.append(batch)
   }
 
-  /// The context of an append that brings node `id` the entries in `indexes`.
+  /// Encodes which of the entries in `indexes` node `id` has forwarded, and under which numbers, for the `context` of the append that
+  /// brings it those entries.
   func context(for id: NodeID, indexes: Range<LogIndex>) -> [UInt8] {
     guard let proposer: Int = proposers.firstIndex(where: { $0.id == id }) else { return [] }
     var context: [UInt8] = []

@@ -14,7 +14,8 @@ extension Legacy {
   /// The leader sends a snapshot that names no voters, or that ends before its log begins.
   var sendsUnusableSnapshots: Bool { release <= .release11 }
 
-  /// Why a node halts whose application has not answered the membership change at `index` for so many election timeouts, or nil.
+  /// Up to release 0.11, a node halted if its application left a membership change unapplied for 100 election timeouts. Returns the reason
+  /// for that halt, or nil.
   func haltReason(forChangeAt index: LogIndex, unansweredTimeouts: Int) -> String? {
     let timeoutsMax: Int = 100
     guard release <= .release11, unansweredTimeouts >= timeoutsMax else { return nil }

@@ -8,11 +8,13 @@ extension Message {
   /// The commit position that a message of an election carries, hidden or not.
   package var sharedCommit: EntryPosition? { commitPosition ?? hiddenCommitPosition }
 
+  /// The commit position that a granted pre-vote carries in `commit` and `rejectHint`, where release 0.6 does not look for it.
   var hiddenCommitPosition: EntryPosition? {
     guard isGrantedPreVote, commit > 0, commitPosition == nil else { return nil }
     return EntryPosition(term: Term(rejectHint), index: commit)
   }
 
+  /// Stores a granted pre-vote's commit position in `commit` and `rejectHint`, where release 0.6 does not look for it.
   mutating func setHiddenCommitPosition(_ position: EntryPosition) {
     commit = position.index
     rejectHint = position.term.value

@@ -1,13 +1,15 @@
-/// How a recording names its release. Up to 0.10 each fix has a flag, which is set only if the fix matters under the node's settings.
-/// Later recordings have a number too.
+/// How a recording of a node's inputs names the release that made it, so that a replay runs the same rules. Up to 0.10, each fix has a
+/// flag, which is set only if the fix matters under the node's settings. Later recordings also have a number for the release.
 struct RecordedFixes {
   /// Lower numbers were never released.
   private static let numberedReleases: [(release: Release, number: UInt64)] = [(.release11, 5), (.current, 6)]
 
   var confirmsReadsAlone: Bool
+  /// Whether a granted pre-vote hides its commit position from nodes of release 0.6 (rule E9.3).
   var hidesGrantedCommit: Bool
   var appliesAfterTermIsDurable: Bool
   var disablesFastProposals: Bool
+  /// Whether a number for the release follows the flags, as it does since 0.11.
   var hasNumber: Bool
   private var release: Release
 
@@ -21,7 +23,7 @@ struct RecordedFixes {
     release = legacy.release
   }
 
-  /// Call this after archiving the flags.
+  /// Writes or reads the number that stands for the release, if the recording has one. Call this after archiving the flags.
   mutating func serializeNumber(through archive: inout some StateArchive) {
     guard hasNumber else { return }
     var number: UInt64 = Self.numberedReleases.first { $0.release == release }?.number ?? 0
@@ -32,8 +34,10 @@ struct RecordedFixes {
     release = named.release
   }
 
-  /// Gives `legacy` the release that was read or, without a number, the newest one that behaves as the flags say.
+  /// Sets `legacy` to the release that made a recording. Since 0.11, a recording has a number for its release. Without one, take the last
+  /// release before the oldest fix that the flags show as missing, or 0.10 if none is.
   func restore(_ legacy: inout Legacy, writesAsynchronously: Bool, forbidsFastProposals: Bool) {
+    // Every release with a number hides the commit in a granted pre-vote, so a node that did not was imitating release 0.6.
     legacy.imitatesPreVotesOfRelease6 = hasNumber && !hidesGrantedCommit
     if hasNumber {
       legacy.release = release

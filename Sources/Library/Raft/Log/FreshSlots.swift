@@ -39,6 +39,7 @@ package struct FreshSlots: Hashable, Sendable {
     }
   }
 
+  /// Ages the marks by one tick. A slot whose time is up becomes stale, and the node no longer votes for it.
   mutating func tick() {
     if marks.isEmpty { return }
     for position in marks.indices { marks[position].ticksLeft -= 1 }

@@ -24,6 +24,7 @@ struct LogReader {
 
   mutating func entry(at index: LogIndex, in log: inout RaftLog) -> Entry? { read(at: index, in: &log) { $0 } }
 
+  /// Returns `part` of the entry at `index`, from the unstable log, the buffer or storage. Nil if the entry is missing or unreadable.
   @inline(__always)
   private mutating func read<Part>(at index: LogIndex, in log: inout RaftLog, _ part: (Entry) -> Part) -> Part? {
     if index >= log.unstable.offset {

@@ -65,7 +65,7 @@ extension RaftLog {
     return EntryPosition(term: termOrZero(at: last), index: last)
   }
 
-  /// The highest index committed on either track.
+  /// The highest index that this node knows to be committed, by Raft's usual rule (`committed`) or on the fast track (`fast`).
   package var knownCommit: LogIndex { max(committed, fast) }
 
   /// Returns the term of the entry at `index`. The lowest valid index is ``firstIndex`` minus 1.

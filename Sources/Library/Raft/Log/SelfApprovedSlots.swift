@@ -1,5 +1,5 @@
-/// A node's self-approved entries: at most one per index, all beyond the end of the leader-approved log (Fast Raft's sparse log). A *slot*
-/// is the place for one such entry.
+/// The entries that a node holds beyond the end of its log (Fast Raft's sparse log). They are *self-approved*: the node stored them without
+/// a leader's append, or kept them from a truncation. A *slot* is the place for one such entry, and each index has one.
 ///
 /// Every change has a sequence number. Changes are persisted in order, atomically with log entries, and durability is tracked by sequence
 /// number rather than by index (rule R11).
@@ -125,12 +125,12 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     writes.append(.remove(index))
   }
 
-  /// Removes the self-approved entry at the same index as `entry` if their values differ. Used only by mutants.
+  /// Injects a bug for tests: empties the slot at the index of `entry` if it holds another value.
   mutating func makeRoom(for entry: Entry) {
     if self.entry(at: entry.index)?.content != entry.content { remove(at: entry.index) }
   }
 
-  /// Clears all slots. Used only by mutants.
+  /// Empties all slots. Only the bugs that tests inject do this.
   mutating func removeAll() { removeCovered(through: lastIndex) }
 
   /// Takes an entry that was truncated from the log and stores it as a self-approved entry (rule R7). The `formerSlotContentWins` mutant

@@ -32,7 +32,8 @@ public struct ContentID: Hashable, Comparable, Sendable {
   }
 }
 
-/// Rule E10.1. The mark is part of the ID, so that a storage or a transport keeps it without knowing of it.
+/// A *moved* entry is a fast proposal that lost its index, and that the leader appended at a later one (rule E10.1). The mark is part of
+/// the ID, so that a storage or a transport keeps it without knowing of it.
 extension ContentID {
   /// The highest bit that a `Double` still holds exactly.
   @inline(__always)

@@ -1,4 +1,4 @@
-/// The leader's permission for followers to count for themselves, which travels with an append (rule E6.1).
+/// The leader's permission for followers to count acknowledgements and commit their own proposals. It travels with an append (rule E6.1).
 public struct DirectRelease: Hashable, Sendable {
   /// The highest index that a follower may commit directly.
   public var index: LogIndex

@@ -83,6 +83,7 @@ extension Array where Element == Entry {
   @inline(__always)
   func part(_ positions: Range<Int>) -> [Entry] { positions.count == count ? self : Array(self[positions]) }
 
+  /// Whether any entry is a fast proposal that lost its index, and that the leader appended at a later one (rule E10).
   @inline(__always)
   var hasMovedEntry: Bool {
     for position in indices where self[position].content.isMoved { return true }

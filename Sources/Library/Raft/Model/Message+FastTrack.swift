@@ -38,6 +38,7 @@ extension Message {
   /// Whether this tells a proposer that no moved entry will ever commit for its proposal (rule E10.6).
   package var isMoveRefusal: Bool { kind == .fastVote && reject && moveTerm > 0 }
 
+  /// The message without the fields for direct commits (rule E6) and for moving a losing proposal to a later index (rule E10).
   var withoutDirectCommits: Message {
     var plain: Message = self
     plain.wantsDirectCommit = false

@@ -24,6 +24,7 @@ struct Plurality {
     if tieBreaks.middleWins(at: index) { chooseMiddle(of: (0..<count).map(value), supporters) }
   }
 
+  /// For model checking: lets the second-lowest content ID win a tie of three or more values.
   private mutating func chooseMiddle(of values: [ContentID], _ supporters: (ContentID) -> Int) {
     let tied = Set(values).filter { supporters($0) == self.supporters }.sorted()
     if tied.count > 2, let middle = values.firstIndex(of: tied[1]) { position = middle }

@@ -15,7 +15,7 @@ struct MessageMerger {
     if messages.count > 1 && Self.mayHavePair(messages) { mergePairs(in: &messages) }
   }
 
-  /// False only if no two messages have the same recipient and kind, which is the rule under a light load.
+  /// A cheap filter: false only if no two messages have the same recipient and kind, as is usual under a light load.
   private static func mayHavePair(_ messages: [Message]) -> Bool {
     var seen: UInt64 = 0
     for position in messages.indices {
@@ -40,6 +40,7 @@ struct MessageMerger {
     return false
   }
 
+  /// Merges each message with the later ones of its recipient and kind, and removes the placeholders that those leave behind.
   private func mergePairs(in messages: inout [Message]) {
     var keptCount: Int = 0
     for position in messages.indices where messages[position].to != noNode {

@@ -16,6 +16,8 @@ extension Replica {
       note(.warning, "\(name) is unpromotable and can not campaign")
       return
     }
+    // An unapplied membership change means that the node would ask the wrong voters. The changes of a bootstrap are exempt, because
+    // `bootstrap(peers:)` has already put them into effect.
     if mustApplyChangeBeforeCampaign && !hasOnlyFoundingChanges {
       note(.warning, "\(name) cannot campaign at term \(term) since there are still pending configuration changes to apply")
       return
@@ -33,7 +35,8 @@ extension Replica {
     hasUnappliedConfChanges(through: log.knownCommit) && !broken.contains(.campaignWithUnappliedConfChange)
   }
 
-  /// Rule T1: a candidate votes for itself, which would break its promise.
+  /// Whether the node has promised, for the leader's lease, to elect nobody else yet. A candidate's vote for itself would break that (rule
+  /// T1).
   private var hasPromisedNotToCampaign: Bool { promiseTicks > 0 && !broken.contains(.campaignDespitePromise) }
 
   /// Whether there is a configuration change after the applied index, up to `index`. After a restart with the fast track enabled, `applied`
@@ -81,13 +84,14 @@ extension Replica {
         "\(name) [logterm: \(last.term), index: \(last.index)] sent \(request) request to \(voter.hexadecimalName) at term \(term)")
       var message = Message(kind: request, to: voter, term: campaignTerm, logTerm: last.term, index: last.index)
       if kind == .transfer { message.context = CampaignKind.transferContext }
+      // This is 0 unless a test has injected a bug.
       message.overclaim = last.index - log.lastIndex
       send(message)
     }
   }
 
-  /// Rule E11: the timer keeps running if the vote will be refused. Otherwise a node that can never win, but times out first, would keep
-  /// the others from ever campaigning.
+  /// Becomes a follower in a vote request's term, but keeps the election timer running if the vote will be refused (rule E11). Otherwise a
+  /// node that can never win, but times out first, would keep the others from ever campaigning.
   mutating func enterTerm(ofVoteRequest request: Message) {
     let elapsed: Int = electionElapsed
     let timeout: Int = randomizedElectionTimeout
@@ -147,7 +151,7 @@ extension Replica {
     return facts.lacksCompactedEntries ? .belowCompacted(log.firstIndex - 1) : nil
   }
 
-  /// Rule R8: logs are compared by their last leader-approved entry, ignoring self-approved entries.
+  /// The position by which elections compare logs: the last log entry. Fast proposals in the slots beyond it don't count (rule R8).
   private var lastLeaderApproved: EntryPosition {
     guard broken.contains(.slotsCountAsLog), let slot = slots.entries.last else { return log.lastPosition }
     return EntryPosition(term: max(slot.term, log.lastPosition.term), index: max(slot.index, log.lastIndex))

@@ -83,6 +83,8 @@ extension Replica {
     }
   }
 
+  /// Takes the leader's commit indexes and responds, with a promise for its lease if it asks for one. On the fast track, also sends any
+  /// votes that this leader has not had, and commits what the node can count itself.
   mutating func handleHeartbeat(_ message: Message) throws(RaftError) {
     noteVoteFormat(ofLeader: message)
     try validateCommitIndexes(message)

@@ -1,16 +1,19 @@
 /// Rule D4: a forwarded proposal is recognized by its number, because another client's proposal may have the same payload.
 extension Replica {
-  /// The first proposal number of a run on the fast track. No run makes 2⁴⁴ proposals, and no message outlives 65,536 restarts.
+  /// The number that a node gives its first forwarded proposal after a start. The start count is in the high bits, so that runs share no
+  /// numbers: no run makes 2⁴⁴ proposals, and no message outlives 65,536 restarts.
   static func firstProposalNumber(incarnation: UInt64) -> UInt64 { (incarnation & 0xffff) << 44 + 1 }
 
-  /// Whether a restart could still make the node reuse the numbers of this run.
+  /// Whether a restart could still make the node reuse the numbers of its forwarded proposals, because nothing on disk shows this run yet.
+  /// Such proposals wait for the write.
   @inline(__always)
   var mayRepeatProposalNumbers: Bool {
     if config.rules.legacy.forwardsWithoutNumbers { return false }
     return fastPath ? !proposer.isIncarnationStable : durableTerm == 0
   }
 
-  /// Creates the message that takes this node's own entries to the leader.
+  /// Creates the message that forwards this node's own entries to the leader. It numbers them, so that the leader can say at which index it
+  /// has appended each.
   mutating func forwardedProposal(of entries: consuming [Entry]) -> Message {
     let count: Int = entries.count
     var message = Message(kind: .propose, from: id, entries: entries)
@@ -20,7 +23,8 @@ extension Replica {
     return message
   }
 
-  /// Remembers where the leader has just appended the entries of a forwarded proposal.
+  /// Remembers that the last `count` log entries are a forwarded proposal, which `proposer` numbered from `number` on, so that the appends
+  /// to that node can tell it their indexes.
   mutating func notePlacement(ofLast count: Int, numberedFrom number: UInt64, by proposer: NodeID, _ leadership: inout Leadership) {
     guard !config.rules.legacy.forwardsWithoutNumbers, let position: Int = tracker.progress.position(of: proposer) else { return }
     let batch = ForwardedBatch(firstNumber: number, firstIndex: log.lastIndex + 1 - LogIndex(count), count: UInt64(count))
@@ -54,6 +58,9 @@ extension Replica {
     while let batch = ForwardedBatch(readingFrom: context, at: &position) { place(batch, among: append.entries) }
   }
 
+  /// Queues a ``Placement`` for each of `entries` that is in a batch that this node forwarded. It links the number in the proposal's
+  /// receipt to the log entry, so that a ``ProposalTracker`` can tell the outcome.
+  ///
   /// - Parameter entries: Consecutive entries, which may hold only a part of the batch.
   private mutating func place(_ batch: ForwardedBatch, among entries: [Entry]) {
     guard let first: LogIndex = entries.first?.index else { return }

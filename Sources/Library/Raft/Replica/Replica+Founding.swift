@@ -1,4 +1,4 @@
-/// Rule D7: a founder may crash at any point of its first `Ready`.
+/// A *founder* is one of the initial members that `bootstrap(peers:)` names. It may crash at any point of its first `Ready` (rule D7).
 extension Replica {
   /// The entries of a bootstrap: one membership change for each founder.
   ///
@@ -14,7 +14,8 @@ extension Replica {
     }
   }
 
-  /// Commits a complete bootstrap that was stored without its hard state.
+  /// At a restart, commits the bootstrap's membership changes if a crash lost the hard state that committed them. It does so only if all
+  /// are stored, which the last one shows by having its index as its ID.
   mutating func commitCompleteBootstrap() throws(RaftError) {
     guard !config.rules.legacy.foundsInOneReady, log.committed == 0, log.lastPosition.term == 1 else { return }
     guard case .v1(let last)? = try? log.entry(at: log.lastIndex)?.confChange(), last.id == log.lastIndex else { return }
@@ -22,8 +23,8 @@ extension Replica {
     if LogIndex(changes.count) == log.lastIndex { log.commit(to: log.lastIndex) }
   }
 
-  /// Whether the log is a stored bootstrap, whose changes are already in effect. As in etcd/raft, such a node can campaign after its first
-  /// `Ready`, although only the second delivers those changes.
+  /// Whether the log holds only the stored membership changes of `bootstrap(peers:)`, which are in effect before they are applied. As in
+  /// etcd/raft, such a node can campaign after its first `Ready`, although only the second delivers them.
   var hasOnlyFoundingChanges: Bool {
     guard !config.rules.legacy.foundsInOneReady, !config.asyncStorageWrites, term == 1, durableTerm == 1 else { return false }
     return LogIndex(tracker.voterNodes.count) == log.lastIndex && log.entry(at: 1)?.kind.isConfChange == true

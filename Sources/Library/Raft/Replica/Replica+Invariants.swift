@@ -57,7 +57,7 @@ extension Replica {
 
 /// Invariant checks that run at the moment of a fast commit or a recovery, because the resulting state would not reveal a violation.
 extension Replica {
-  /// Halts a node that checks itself, and returns false, if the commit would break rule R5.
+  /// In tests and simulations, verifies a fast commit independently (rule R5). If it is wrong, halts the node and returns false.
   @inline(__always)
   mutating func passesSelfCheck(_ commit: FastCommit, _ leadership: inout Leadership) -> Bool {
     guard checksItself, let entry: Entry = log.entry(at: commit.index) else { return true }

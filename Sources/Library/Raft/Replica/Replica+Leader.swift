@@ -62,14 +62,16 @@ extension Replica {
     broadcastAppend(&leadership)
   }
 
-  /// Rule L3: the fast proposals that the leader knows of keep their indexes, so a classic entry goes after them.
+  /// Appends the pending fast proposals before a classic entry, so that they keep their indexes (rule L3). Throws if the uncommitted size
+  /// limit prevents that.
   @inline(__always)
   private mutating func decideBeforeClassicEntry(_ leadership: inout Leadership) throws(RaftError) {
     if broken.contains(.classicPassesHeld) || decideAllHeld(cause: .classicFollows, &leadership) { return }
     throw .proposalDropped(.uncommittedTailFull(sizeInBytesMax: config.uncommittedEntriesSizeMax))
   }
 
-  /// Returns false if it has replaced a configuration change with an empty entry.
+  /// Appends proposed entries, with an empty entry in place of any configuration change that is not allowed now. Returns false if it has
+  /// replaced one.
   private mutating func admitAndAppend(_ entries: consuming [Entry], _ leadership: inout Leadership) throws(RaftError) -> Bool {
     var isAdmitted: Bool = true
     for position in entries.indices where entries[position].kind.isConfChange {

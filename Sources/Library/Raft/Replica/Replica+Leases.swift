@@ -26,7 +26,8 @@ extension Replica {
     return heartbeat.leaderTick + UInt64(config.leaseTicks)
   }
 
-  /// Rule T2: a promise counts from when its heartbeat was sent, however late the response arrives.
+  /// Extends the leader's lease by a follower's promise, in a heartbeat response, to elect nobody else. The promise counts from when the
+  /// heartbeat was sent, however late the response arrives (rule T2).
   mutating func countPromise(in response: Message, _ leadership: inout Leadership) {
     guard config.rules.usesTimedLeases, response.leaderTick > 0 else { return }
     let latestEnd: UInt64 = leadership.lease.now + UInt64(config.leaseTicks)
@@ -34,17 +35,20 @@ extension Replica {
     leadership.lease.addPromise(by: response.from, until: end)
   }
 
-  /// Rule T3: promises are not stored, so a restarted node assumes that it has just made one. A node with an empty log has made none.
+  /// Keeps a restarted node from voting for an election timeout, because a leader's lease may rest on a promise that it has forgotten (rule
+  /// T3). A node with an empty log has made none.
   mutating func assumePromiseAfterRestart() {
     guard config.rules.usesTimedLeases, log.lastIndex > 0, !broken.contains(.restartForgetsPromise) else { return }
     promiseTicks = config.electionTicks
   }
 
-  /// Rule T4: the successor's election overrides all promises, and `MsgTimeoutNow` can arrive long after the transfer was abandoned.
+  /// Gives up the lease for the rest of the term, in a leadership transfer (rule T4). The successor's election overrides the followers'
+  /// promises, and `MsgTimeoutNow` can arrive long after the transfer was abandoned.
   mutating func revokeLease(_ leadership: inout Leadership) {
     if config.rules.usesTimedLeases && !broken.contains(.transferKeepsLease) { leadership.lease.isRevoked = true }
   }
 
+  /// Counts down this node's promise to elect no other leader and, on the leader, advances the clock by which its lease expires.
   mutating func tickLease() {
     guard config.rules.usesTimedLeases else { return }
     if promiseTicks > 0 { promiseTicks -= 1 }

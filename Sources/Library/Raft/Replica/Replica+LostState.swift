@@ -1,6 +1,7 @@
 /// Rule D6: a node that has lost what it acknowledged must not vote, because its vote could elect a leader without a committed entry.
 extension Replica {
-  /// Halts the node if a heartbeat proves such a loss. Call this before adopting the heartbeat's term.
+  /// Halts the node if a heartbeat proves that it has lost entries or a term that it had acknowledged, as after a disk was replaced. Call
+  /// this before adopting the heartbeat's term.
   ///
   /// A heartbeat's commit indexes never exceed what its receiver has acknowledged in that term, and a node acknowledges only once it has
   /// stored both the entries and the term.
@@ -8,7 +9,7 @@ extension Replica {
     let acknowledged: LogIndex = max(heartbeat.commit, heartbeat.fastCommit)
     let lacksEntries: Bool = heartbeat.term >= term && acknowledged > max(log.lastIndex, log.committed)
     let lacksTerm: Bool = heartbeat.term > term && acknowledged > 0
-    // A mutant's heartbeats and acknowledgements prove nothing.
+    // With a bug injected for a test, heartbeats and acknowledgements prove nothing.
     guard lacksEntries || lacksTerm, !config.rules.legacy.overlooksLostState, broken.isEmpty else { return }
     let reason: String =
       "node \(id) acknowledged index \(acknowledged) in term \(heartbeat.term), but has term \(term) and a log that ends at index "

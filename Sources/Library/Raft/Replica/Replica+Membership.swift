@@ -51,6 +51,7 @@ extension Replica {
     replicateToChangedMembers(&leadership)
   }
 
+  /// After a membership change, commits what the new quorum allows, and sends the members what they lack.
   private mutating func replicateToChangedMembers(_ leadership: inout Leadership) {
     if maybeCommit(&leadership) {
       broadcastAppend(&leadership)

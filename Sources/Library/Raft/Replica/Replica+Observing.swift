@@ -1,5 +1,6 @@
 /// Tells observers about the decisions that take more than a line to describe. Nothing here changes what the node does.
 extension Replica {
+  /// Records for observers that the leader has counted a fast vote, with the tally so far.
   @inline(__always)
   mutating func observeCount(of vote: Entry, by voter: NodeID, _ leadership: inout Leadership) {
     guard config.recordsDecisions, let tally = leadership.fast.possibleEntries.tally(at: vote.index) else { return }
@@ -9,6 +10,7 @@ extension Replica {
         votes: tally.votes.count, voters: tracker.voterNodes.count))
   }
 
+  /// Records for observers which value the leader has chosen for `index`, with the votes for it and the reason.
   @inline(__always)
   mutating func observe(
     _ choice: LeaderChoice, at index: LogIndex, as content: ContentID, cause: DecisionCause, _ leadership: inout Leadership
@@ -22,6 +24,7 @@ extension Replica {
         votes: votes.voteCount(at: index, among: voters), ownSlot: choice.ownSlot, voters: tracker.voterNodes.count, cause: cause))
   }
 
+  /// Traces and records for observers that an index has committed on the fast track.
   @inline(__always)
   mutating func observe(_ commit: FastCommit, _ leadership: inout Leadership) {
     trace(.fastCommit, in: .full, .index(leadership.fast.barrier))
@@ -44,12 +47,16 @@ extension Replica {
     return tracker.config.voters.incoming.voters.ids.filter { tally?.vote(of: $0) == content || $0 == own }
   }
 
+  /// Records for observers that the node sends the leader fast votes.
+  ///
   /// - Parameter positions: The slots that the node votes for.
   mutating func observeVotes(for positions: Range<Int>) {
     guard let last = positions.last else { return }
     record(.fastVoteSent(leader: leader, term: term, first: slots.index(at: positions.lowerBound), last: slots.index(at: last)))
   }
 
+  /// Records for observers which value a new leader recovers at `index`, and from which reports.
+  ///
   /// - Parameter reports: What each of the nodes in `grants` has reported for the index.
   mutating func observe(_ choice: RecoveryChoice, at index: LogIndex, reports: [Entry?], grants: [NodeID]) {
     let hints: [HintReport] = zip(grants, reports).map { voter, entry in
@@ -68,7 +75,7 @@ extension Replica {
     return copy.decisions
   }
 
-  /// Returns what keeps a proposal from the index before its target, if that is beyond the log.
+  /// Explains to observers why a proposal targets `target` and not the index before it. Nil if it skips no index.
   mutating func reasonToSkip(to target: LogIndex) -> ChoiceReason? {
     let last: LogIndex = log.lastIndex
     let skipped: LogIndex = target - 1

@@ -1,7 +1,8 @@
 /// Rule D1: etcd/raft lets an application store the entries, the hard state and the snapshot of a `Ready` one after the other. After a
 /// crash between them, the hard state is older than the log, and the node infers what it lacks.
 extension Replica {
-  /// Call this after loading the stored hard state.
+  /// Repairs the loaded hard state at a restart, if a crash left it older than the log. Raises the term to the last entry's, and commits
+  /// what the log itself proves committed: a complete bootstrap, and a membership change that another one follows.
   mutating func catchUpWithLog() throws(RaftError) {
     let lastTerm: Term = log.lastPosition.term
     if lastTerm > term {
@@ -14,8 +15,8 @@ extension Replica {
     if !config.disableConfChangeValidation { try commitSupersededConfChanges() }
   }
 
-  /// A leader appends a membership change only once the previous one is committed. A node that overlooked this could campaign two
-  /// configurations behind its log, among voters that share no member with the newest quorum.
+  /// Commits up to the second-last membership change in the log, because a leader appends a change only once the previous one is committed.
+  /// Otherwise the node could campaign two configurations behind, where quorums no longer overlap.
   private mutating func commitSupersededConfChanges() throws(RaftError) {
     let changes: [Entry] = try log.storage.confChanges(after: log.committed, through: log.lastIndex)
     guard changes.count > 1, let newest: Entry = changes.last else { return }
@@ -29,7 +30,8 @@ extension Replica {
   @inline(__always)
   var awaitsSnapshotWrite: Bool { log.hasNextOrInProgressSnapshot && writesSnapshotAlone && log.unstable.nextSnapshot != nil }
 
-  /// The fast track needs atomic writes anyway, and a message to the append thread is one write.
+  /// Whether the application may store the parts of a `Ready` one by one, so that a snapshot needs a `Ready` without entries. It may not
+  /// with the fast track or asynchronous writes, where each write is atomic.
   @inline(__always)
   var writesSnapshotAlone: Bool { !config.rules.legacy.needsAtomicWrites && !fastPath && !config.asyncStorageWrites }
 }

@@ -6,7 +6,7 @@
 extension Replica {
   /// Sends a follower as many appends as flow control allows.
   ///
-  /// - Parameter resendWindow: How many appends may be in flight while the leader repeats entries.
+  /// - Parameter resendWindow: How many appends may be in flight if the follower is being sent entries again. With 0, it then gets none.
   mutating func sendRemainingEntries(_ position: Int, resendWindow: Int, _ leadership: inout Leadership) {
     while !awaitsAcknowledgement(position, resendWindow: resendWindow) {
       guard maybeSendAppend(position, evenIfEmpty: false, &leadership) else { return }
@@ -20,7 +20,7 @@ extension Replica {
     return tracker.progress.inflightCount(at: position) >= resendWindow
   }
 
-  /// Falls back from replicating to probing, after the entries up to `sent` were sent.
+  /// Falls back from replicating to probing. Remembers that the entries up to `sent` went out before, so that resending them is throttled.
   mutating func stopPipelining(_ position: Int, sent: LogIndex) {
     guard tracker.progress[at: position].state == .replicate else { return }
     tracker.progress[at: position].becomeProbe()

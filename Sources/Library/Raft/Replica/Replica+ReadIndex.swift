@@ -35,6 +35,8 @@ extension Replica {
   /// a removed leader may still act as leader while the remaining voter elects itself.
   private var isOnlyVoter: Bool { tracker.isSingleton && (tracker.config.voters.contains(id) || trustsLoneVoter) }
 
+  /// Whether the leader of a single voter answers reads without any check, as etcd/raft does. That is unsafe, and only for replays and
+  /// tests.
   private var trustsLoneVoter: Bool {
     (config.rules.legacy.etcd.answersReadsOfLoneVoterAtOnce && !fastPath) || broken.contains(.loneVoterReadsAtOnce)
   }
@@ -83,6 +85,7 @@ extension Replica {
     for read in leadership.readOnly.release(through: last) { respondOnceCommitted(to: read.request, index: read.index, &leadership) }
   }
 
+  /// Gives a read its index: in the next `Ready` if the request is local, and otherwise in a message to the follower that forwarded it.
   mutating func respond(to request: Message, index: LogIndex) {
     trace(.answerRead, in: .full, .index(index))
     record(.readIndexed(index: index, from: request.from == noNode ? id : request.from))

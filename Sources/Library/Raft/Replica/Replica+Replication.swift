@@ -4,7 +4,9 @@ extension Replica {
     var batch = AppendBatch()
     for position in tracker.progress.indices where tracker.progress.ids[position] != id {
       guard maybeSendAppend(position, evenIfEmpty: true, batch: &batch, &leadership) else { continue }
-      // A large value does not fit into one append with the no-op that the leader had to put before it.
+      // Send the entries that did not fit into that append now, instead of a round trip later: for example, a large fast proposal after the
+      // empty entry with which the leader filled a gap. With a window of 0, a follower that is being resent entries after a rejection or a
+      // loss gets no more until it acknowledges some.
       if config.rules.avoidsDelays && tracker.progress.next(at: position) <= log.lastIndex {
         sendRemainingEntries(position, resendWindow: 0, &leadership)
       }
@@ -116,6 +118,7 @@ extension Replica {
     if fastPath { advanceFastTrack(&leadership) }
     // The acknowledgement may have made room in the window for several messages.
     guard !isOwn, let position = tracker.progress.position(of: message.from) else { return }
+    // While entries are being resent, each acknowledged append allows two new ones, as in TCP's slow start.
     sendRemainingEntries(position, resendWindow: max(inflightCount + freedCount, 1), &leadership)
     if message.from == leadership.transferee && isTransferTargetCaughtUp(position) {
       note(.info, "\(name) sent MsgTimeoutNow to \(message.from.hexadecimalName) after received MsgAppResp")
@@ -191,7 +194,8 @@ extension Replica {
     return true
   }
 
-  /// The evidence for an index that a quorum has acknowledged, or nil if that commits nothing new.
+  /// Notes whether the entry at `index`, which a quorum has acknowledged, is from the leader's term, as it must be to commit. Nil if the
+  /// index is already committed or beyond the log.
   @inline(__always)
   mutating func classicCommit(at index: LogIndex) -> ClassicCommit? {
     guard index > log.committed, index <= log.lastIndex else { return nil }

@@ -9,8 +9,8 @@ struct SharedCommit {
 
 /// Rules E8 and E9.1: elections spread the commit index, so that a node can learn without a leader that a membership change is committed.
 extension Replica {
-  /// Adds the classic commit index to a message of an election. The fast commit index would be unsafe, because the term of a
-  /// fast-committed entry can still change (rule R15).
+  /// Adds the classic commit index and its entry's term to a vote or pre-vote message, so that the receiver can learn of commits without a
+  /// leader. The fast commit index would be unsafe, because the term of a fast-committed entry can still change (rule R15).
   func addCommitPosition(to message: inout Message) {
     let isResponse: Bool = message.kind == .voteResponse || message.kind == .preVoteResponse
     let isGrant: Bool = isResponse && !message.reject
@@ -28,8 +28,11 @@ extension Replica {
     }
   }
 
-  /// Rule E9.3: a receiver that stays in its term may see the position only if holding the entry proves that it has reached this node's
-  /// term. The term of its request proves nothing, because a crash can roll that back.
+  /// Whether a granted pre-vote must put its commit `position` into fields that only nodes with rule E9.3 read. Any other node could take
+  /// the commit but stay in its term, and then acknowledge the entry to a deposed leader that lacks it.
+  ///
+  /// An entry of this node's current term is safe to show, because whoever holds it has reached that term. The term of the request proves
+  /// nothing, because a crash can roll it back.
   private func mustHide(_ position: EntryPosition) -> Bool {
     !config.rules.legacy.overlooksHiddenCommit && position.term < term && !broken.contains(.grantedCommitNotHidden)
   }
@@ -39,7 +42,8 @@ extension Replica {
     config.rules.avoidsMembershipStalls && candidate != id && !broken.contains(.grantsOmitCommit)
   }
 
-  /// Raises the commit index to the sender's, if this log has that very entry. By log matching, it then has all earlier ones too.
+  /// Raises the commit index to the one in a vote or pre-vote message, if this log has that very entry. By log matching, it then has all
+  /// earlier ones too.
   mutating func learnCommitPosition(from message: Message) {
     let shared: EntryPosition? = config.rules.legacy.overlooksHiddenCommit ? message.commitPosition : message.sharedCommit
     guard let position: EntryPosition = shared else { return }
@@ -62,7 +66,8 @@ extension Replica {
     if mustStop && !broken.contains(.sharedCommitKeepsCampaign) { becomeFollower(term: term, leader: noNode) }
   }
 
-  /// Returns the sender's current term for the two kinds of message that do not bring their receiver into it, and nil for any other.
+  /// Returns the current term of the sender of a pre-vote request or a granted pre-vote, and nil for any other message. These two carry the
+  /// term of the proposed election instead, which their receiver does not adopt.
   private func unadoptedTerm(ofSenderOf message: Message) -> Term? {
     if message.kind == .preVote && message.term > 0 { return Term(message.term.value - 1) }
     let entersTermOfGrant: Bool = config.rules.avoidsMembershipStalls || !config.rules.legacy.overlooksHiddenCommit

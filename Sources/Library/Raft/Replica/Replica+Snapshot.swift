@@ -54,6 +54,8 @@ extension Replica {
   /// Whether a member gets the latest snapshot even if it joined after that was taken (rule E9.2).
   private var sendsSnapshotsToNewcomers: Bool { config.rules.avoidsMembershipStalls && !broken.contains(.outgrownSnapshotWithheld) }
 
+  /// Sends a snapshot to a follower, and pauses appends to it.
+  ///
   /// Keep this out of line: as part of its caller, it crashes the optimizer of Swift 6.3 when compiling for WebAssembly.
   @inline(never)
   private mutating func startSending(_ snapshot: Snapshot, to position: Int) {

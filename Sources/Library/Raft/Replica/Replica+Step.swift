@@ -8,7 +8,8 @@ extension Replica {
     if message.kind == .heartbeat { try haltIfStateIsLost(message) }
     trace(receiving: message)
     if message.term > term {
-      // Rule E6.2: a copy's term would make a proposer forget the only leader to which it can hand a proposal.
+      // Don't adopt the term of an acknowledgement or vote that was copied to this proposer (rule E6.2). The node would forget the only
+      // leader to which it can forward a proposal that has lost.
       if message.isCopy { return }
       if refusesDuringLease(message) { return }
       adoptHigherTerm(of: message)
@@ -37,7 +38,8 @@ extension Replica {
     if message.kind != .propose { submitHandovers() }
   }
 
-  /// Passes proposals that have lost their indexes on to the leader: this node's own, and those that it holds for others.
+  /// Passes fast proposals that have lost their indexes on to the leader as classic ones: this node's own, and those queued for other
+  /// nodes.
   @inline(__always)
   mutating func submitHandovers() {
     if !proposer.lost.isEmpty { handOverLostProposals() }
@@ -177,6 +179,7 @@ extension Replica {
     if fastPath { tickUndecided(&leadership) }
   }
 
+  /// CheckQuorum: the leader steps down unless a quorum has responded since the last check.
   mutating func checkQuorumIsActive() {
     if !tracker.quorumActive && !broken.contains(.lostQuorumIgnored) {
       note(.warning, "\(name) stepped down to follower since quorum is not active")

@@ -17,7 +17,7 @@ extension Replica {
     submitHandovers()
   }
 
-  /// Handles a write that began in the current term.
+  /// Marks the entries of a completed write as stable, unless they have been overwritten since. The write began in the current term.
   mutating func handleWritten(_ write: WriteAcknowledgement) {
     if write.last.index != 0 {
       if broken.contains(.replacedEntriesCountAsWritten) {
@@ -31,7 +31,8 @@ extension Replica {
     acknowledgeInAnyTerm(write)
   }
 
-  /// Acknowledges the parts of a write that a term change leaves valid: its term, the self-approved entries and the node's start count.
+  /// Marks as durable the parts of a completed write that a term change leaves valid: its term, its changes to the slots, and the node's
+  /// start count.
   mutating func acknowledgeInAnyTerm(_ write: WriteAcknowledgement) {
     durableTerm = max(durableTerm, write.term)
     slots.stable(to: write.slotSequence)
@@ -46,6 +47,7 @@ extension Replica {
     withLeadership { $0.noteApplied(&$1) }
   }
 
+  /// Advances the applied index, and resumes what waited for it: leaving a joint configuration, and commits and appends on the fast track.
   mutating func handleApplied(_ entries: [Entry]) {
     if entries.isEmpty { return }
     let last = entries[entries.count - 1].index

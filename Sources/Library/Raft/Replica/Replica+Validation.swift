@@ -101,6 +101,7 @@ extension Replica {
     try require(message.index <= last, message, "acknowledges \(message.index), beyond the last index \(last)")
   }
 
+  /// Checks the entries that a voter reports with its vote, and the part number if they are split across messages.
   private static func validateHints(_ message: Message, _ broken: BrokenRules) throws(RaftError) {
     try require(message.hintPart < max(message.hintPartCount, 1), message, "has an invalid part number")
     try validateFastEntries(message, broken)

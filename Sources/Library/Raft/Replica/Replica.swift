@@ -16,7 +16,7 @@
 /// proposing, voting, deciding, committing and recovery.
 ///
 /// Three kinds of line change nothing in a node that ships. `record`, `trace` and `observe` tell observers what has happened. `broken`
-/// switches a rule off, to show what it is for: `broken.mutated(x)` returns `x` unless a mutant falsifies it. `legacy` is for stored data.
+/// injects a bug for tests (a *mutant*): `broken.mutated(x)` returns `x` in a correct node. `legacy` replays the runs of old releases.
 @usableFromInline
 package struct Replica: Sendable {
   package let config: Config
@@ -31,9 +31,10 @@ package struct Replica: Sendable {
   package internal(set) var leader: NodeID = noNode
   /// The node's role and role-specific state.
   package internal(set) var state = RoleState.follower
-  /// The leader-approved log.
+  /// The Raft log. Its entries are *leader-approved*: a leader has appended them.
   package var log: RaftLog
-  /// The self-approved entries beyond the end of the log.
+  /// The *self-approved* entries: fast proposals and truncated entries that the node keeps beyond the end of the log, in one *slot* per
+  /// index.
   package internal(set) var slots: SelfApprovedSlots
   /// The configuration and each member's progress.
   package internal(set) var tracker: ProgressTracker
@@ -137,7 +138,8 @@ package struct Replica: Sendable {
         + "lastindex: \(last.index), lastterm: \(last.term)]")
   }
 
-  /// A bootstrap leaves membership changes or a snapshot at index 1, both of term 1. A later snapshot may hide a leader's entries.
+  /// Whether the storage holds nothing from a leader, but at most what a bootstrap leaves: membership changes or a snapshot at index 1,
+  /// both of term 1. A later snapshot may hide a leader's entries.
   func holdsOnlyBootstrap(_ initial: InitialState) throws(RaftError) -> Bool {
     try newestPlainEntry() == nil && initial.slots.isEmpty && log.firstIndex <= 2 && log.lastPosition.term <= 1
   }
@@ -199,8 +201,8 @@ package struct Replica: Sendable {
     if config.rules.sharesCommitInElections { try recommitAppliedConfChanges() }
   }
 
-  /// Whether every index from the end of the log through `last` has a slot from an earlier term. A healthy log ends before the applied index
-  /// only if a later leader has truncated it, which demotes the entries (rules R7, R15). A mutant may have dropped them.
+  /// Whether every index from the end of the log through `last` has a slot with an entry of an earlier term. Only that explains a log that
+  /// ends before the applied index: a later leader truncated fast-committed entries, and they were kept in slots (rules R7, R15).
   private func holdsDemotedEntries(through last: LogIndex) -> Bool {
     if !broken.isSound { return true }
     return (log.lastIndex + 1...last).allSatisfy { index in

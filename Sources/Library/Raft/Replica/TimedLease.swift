@@ -15,6 +15,7 @@ package struct TimedLease: Hashable, Sendable {
   /// Whether `node` is still certain not to help elect another leader.
   func isPromised(by node: NodeID) -> Bool { promises.contains { $0.node == node && now < $0.end } }
 
+  /// Records that `node` will help elect no other leader before tick `end`.
   mutating func addPromise(by node: NodeID, until end: UInt64) {
     if let position: Int = promises.firstIndex(where: { $0.node == node }) {
       promises[position].end = max(promises[position].end, end)

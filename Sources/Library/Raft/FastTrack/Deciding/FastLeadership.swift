@@ -24,6 +24,7 @@ package struct FastLeadership: Hashable, Sendable {
   @inline(__always)
   func isNoopCommitted(_ committed: LogIndex) -> Bool { committed >= noop }
 
+  /// Remembers the newest proposal of each node that this leader has appended, for ``rulesOutWin(of:)``.
   mutating func noteDecided(_ content: ContentID) {
     if let position: Int = newestDecided.firstIndex(where: { $0.node == content.node }) {
       newestDecided[position] = max(newestDecided[position], content)
@@ -33,8 +34,8 @@ package struct FastLeadership: Hashable, Sendable {
     }
   }
 
-  /// Whether another value won a compacted index: this leader filled it, and has decided no proposal of that node with this or a later
-  /// content ID (rule E7.3).
+  /// Whether a proposal has certainly lost its index, although that is compacted: this leader filled the index, and has appended neither
+  /// this proposal nor a later one of the same node (rule E7.3).
   func rulesOutWin(of proposal: Entry) -> Bool {
     let mayHaveDecided: Bool = newestDecided.contains { $0.node == proposal.content.node && $0 >= proposal.content }
     return proposal.index >= noop && !mayHaveDecided

@@ -1,4 +1,4 @@
-/// Rules R3 and R14.2: the leader commits on fast votes only while its fast track is *open*.
+/// The conditions under which the leader may commit on fast votes. While they all hold, its fast track is *open* (rules R3, R14.2).
 ///
 /// Its no-op must have committed on the classic track, and the membership must be settled. Otherwise a later leader might be elected by
 /// nodes that know too little of the fast quorum's value.
@@ -34,7 +34,8 @@ extension Replica {
     return copy.closedReason(&leadership.wrappedValue)
   }
 
-  /// Computes ``fastTrackClosedReason`` without copying the leader's state. The leader calls this for every vote.
+  /// Returns why the leader may not commit on fast votes now, or nil if it may. Unlike ``fastTrackClosedReason``, this does not copy the
+  /// leader's state, because it runs for every vote.
   mutating func closedReason(_ leadership: inout Leadership) -> FastTrackClosedReason? {
     let gate = FastTrackGate(
       commit: log.committed, noop: leadership.fast.noop, isNoopCommitted: leadership.fast.isNoopCommitted(log.committed),
@@ -43,7 +44,7 @@ extension Replica {
     return broken.mutated(gate).closedReason
   }
 
-  /// Records when the fast track opens or closes.
+  /// Tells observers if the fast track has opened or closed, that is, if fast votes have begun or ceased to commit entries.
   mutating func noteFastTrackState(_ leadership: inout Leadership) {
     guard fastPath else { return }
     let reason = closedReason(&leadership)

@@ -15,6 +15,7 @@ package struct PossibleEntries: Hashable, Sendable {
     @inline(__always)
     mutating func count(voter: NodeID, entry: Entry, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
       let position = values.position(of: entry.content)
+      // A content ID must name one payload. If only its digest was known so far, keep the payload from this vote.
       if let position {
         let matches = entry.content.isNone || values.read(at: position) { digest.matches($0, entry) }
         if !matches { return .conflicting(values[position]) }
@@ -102,7 +103,7 @@ package struct PossibleEntries: Hashable, Sendable {
     return counted[tally].values.read(at: value) { digest.matches($0, entry) }
   }
 
-  /// Counts a vote.
+  /// Adds a vote for `entry` to the tally of its index. `countsRepeats` injects a bug for tests: a voter may then count twice.
   mutating func count(voter: NodeID, entry: Entry, digest: PayloadDigest, countsRepeats: Bool) -> VoteCount {
     let position = counted.position(of: entry.index)
     if position == counted.count || counted[position].index != entry.index {

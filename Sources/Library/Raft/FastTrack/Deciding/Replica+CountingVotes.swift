@@ -10,7 +10,8 @@ extension Replica {
   @inline(__always)
   private var countsRepeats: Bool { broken.contains(.repeatedVoteCounts) }
 
-  /// Counts one node's votes, and then decides and commits as many indexes as possible.
+  /// Counts one node's fast votes, each of which is the entry that the node holds at an index. Then appends and commits as many indexes as
+  /// the votes allow.
   mutating func countVotes(_ votes: [Entry], of voter: NodeID, _ leadership: inout Leadership) {
     guard fastVoters.contains(voter) || tracker.config.voters.outgoing.voters.contains(voter) else {
       for vote in votes { record(.fastVoteIgnored(voter: voter, index: vote.index, reason: .notVoter)) }
@@ -18,9 +19,10 @@ extension Replica {
     }
     var withoutPayloads: [Entry] = []
     let lastInLog: LogIndex = log.lastIndex
-    // A demoted entry may lie beyond the window, and must still be decided.
+    // Count votes up to the end of the fast window, or up to the leader's last slot: an entry kept from a truncation may lie beyond the
+    // window, and must still be decided.
     let lastCounted: LogIndex = max(windowEnd(behind: lastInLog), slots.lastIndex)
-    // A moved entry gets no votes (rule E10.1), but a node that does not know that may send one.
+    // Skip votes for an entry that a leader re-appended after it lost its index (rule E10.1). Only a node without that rule sends one.
     for position in votes.indices where !votes[position].content.isMoved {
       let index: LogIndex = votes[position].index
       // A late vote is common, because the last voters are not needed for a fast quorum.
@@ -52,7 +54,7 @@ extension Replica {
     }
     switch leadership.fast.possibleEntries.count(voter: voter, entry: vote, digest: digest, countsRepeats: countsRepeats) {
     case .counted(let isNewValue):
-      // The tally compares later votes for the value with this one, and the leader's own vote is a copy of its entry.
+      // Check a new value's payload against the leader's own entry at the index. Later votes are checked against this one.
       if isNewValue && voter != id, let held: Entry = heldEntry(at: vote.index) { requireSamePayload(held, vote) }
       observeCount(of: vote, by: voter, &leadership)
     case .conflicting(let known): requireSamePayload(known, vote)

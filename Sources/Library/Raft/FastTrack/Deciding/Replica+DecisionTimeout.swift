@@ -2,11 +2,8 @@ extension Replica {
   /// Advances the per-index decision timers, and decides every overdue index even without a quorum of votes (rule L3). The timers pause
   /// while a leadership transfer or the uncommitted size limit prevents the leader from deciding.
   ///
-  /// A proposal beyond the fast window also starts a timer. This happens if the proposer chose the index under a previous leader that had
-  /// a longer log. The proposal cannot move to another index (rule L1), so the log must grow until the window includes that index. If no
-  /// other node proposes, the leader has to extend the log itself. So each time the proposal is retransmitted, the leader decides every
-  /// index in its window and fills the unused ones with empty entries. This is safe because a leader may choose any value at any time
-  /// (rule R4).
+  /// A proposal too far beyond the leader's log also starts a timer (`wantedThrough`). It cannot change its index (rule L1), so the leader
+  /// fills its window with empty entries until the log is close enough.
   mutating func tickUndecided(_ leadership: inout Leadership) {
     guard leadership.transferee == noNode else { return }
     let last = log.lastIndex

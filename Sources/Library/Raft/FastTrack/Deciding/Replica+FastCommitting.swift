@@ -14,7 +14,8 @@ struct FastCommit {
 }
 
 extension Replica {
-  /// Commits one index after the other, for as long as each has a fast quorum. The fast track must be open.
+  /// Commits one index after the other, for as long as a fast quorum (⌈3n/4⌉ voters) holds the leader's value there. The fast track must be
+  /// open.
   ///
   /// This raises only the fast commit index, because a later leader may still give the entry another term (rule R15).
   mutating func commitFast(_ leadership: inout Leadership) {
@@ -26,7 +27,8 @@ extension Replica {
     }
   }
 
-  /// The evidence for the first uncommitted index. To save reading the entry, it is nil if that index has too few votes of any kind.
+  /// Counts the holders of the first index that is committed on neither track. To save reading the entry, returns nil if that index has too
+  /// few votes for all values together.
   @inline(__always)
   private mutating func nextFastCommit(_ reader: inout LogReader, _ leadership: inout Leadership) -> FastCommit? {
     let index: LogIndex = log.knownCommit + 1
@@ -35,7 +37,8 @@ extension Replica {
     return fastCommit(at: index, &reader, &leadership)
   }
 
-  /// The evidence for an index, or nil if it is undecided or has a membership change, which never commits fast (rule R13).
+  /// Counts the voters that hold the leader's value at `index`. Returns nil if the log has no entry there yet, or has a membership change,
+  /// which never commits fast (rule R13).
   mutating func fastCommit(at index: LogIndex, _ reader: inout LogReader, _ leadership: inout Leadership) -> FastCommit? {
     guard index <= log.lastIndex, let entry: LogReader.Label = reader.label(at: index, in: &log), !entry.content.isNone else { return nil }
     let voters: NodeIDSet = fastVoters

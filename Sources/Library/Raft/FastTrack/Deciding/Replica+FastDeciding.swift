@@ -3,7 +3,8 @@
 /// It does so once for each index, in order. Safety does not depend on its choice, so it may also decide without waiting for votes. The
 /// entry is then replicated as in Raft, and commits on whichever track finishes first.
 extension Replica {
-  /// Decides and commits as far as the votes allow, and tells the followers.
+  /// The leader's main step on the fast track: appends the proposed values that it can choose now, commits those that have a fast quorum,
+  /// finishes the proposals and reads that waited for them, and tells the followers.
   mutating func advanceFastTrack(_ leadership: inout Leadership) {
     guard fastPath, haltReason == nil else { return }
     let lastBefore: LogIndex = log.lastIndex
@@ -25,18 +26,20 @@ extension Replica {
     if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
   }
 
+  /// Appends a value at each next index that has a majority of votes, or that need not wait for them.
   @inline(__always)
   private mutating func decideWhileOpen(_ leadership: inout Leadership) {
     while decideByQuorum(&leadership) || decideEagerly(&leadership) {}
     if broken.contains(.decisionReplaced) { while replaceDecided(&leadership) {} }
   }
 
-  /// Votes commit nothing while the fast track is closed, so there is no point in waiting for them (rule R14.2).
+  /// Appends all pending fast proposals at once. Votes commit nothing while the leader's no-op or a membership change is pending, so there
+  /// is no point in waiting for them (rule R14.2).
   private mutating func decideWhileClosed(_ leadership: inout Leadership) {
     if !broken.contains(.heldUndecidedWhileClosed) { _ = decideAllHeld(cause: .fastTrackClosed, &leadership) }
   }
 
-  /// Decides the next index if a classic quorum has voted there, and returns whether it did.
+  /// Appends the value with the most votes at the next index if a majority has voted there, and returns whether it did.
   mutating func decideByQuorum(_ leadership: inout Leadership) -> Bool {
     let index: LogIndex = log.lastIndex + 1
     let voters: NodeIDSet = tracker.config.voters.incoming.voters
@@ -61,7 +64,8 @@ extension Replica {
     return decide(at: index, cause: .eager, &leadership)
   }
 
-  /// Rule L3: decides every index up to the highest one that has a self-approved entry or a vote, without waiting for a quorum.
+  /// Fills the log up to the highest index with a pending fast proposal or vote, without waiting for a quorum (rule L3). Each index gets
+  /// the value with the most votes, or an empty entry.
   ///
   /// - Returns: False if a leadership transfer or the uncommitted size limit prevented a decision.
   mutating func decideAllHeld(cause: DecisionCause, _ leadership: inout Leadership) -> Bool {
@@ -80,8 +84,8 @@ extension Replica {
     if log.lastIndex != last { broadcastAppend(&leadership) }
   }
 
-  /// Rule E5: decides a proposal's index, and all earlier ones, when a stale self-approved entry keeps the leader from storing the
-  /// proposal. Replacing that entry would be unsafe, because an earlier leader may have counted it toward a fast quorum (rule R2).
+  /// Appends a proposal straight to the log, after filling the indexes before it, because an outdated proposal occupies its slot (rule E5).
+  /// Overwriting the slot would be unsafe: an earlier leader may have counted it toward a fast quorum (rule R2).
   mutating func decide(overStaleSlot proposal: Entry, _ leadership: inout Leadership) {
     let last: LogIndex = log.lastIndex
     record(.reasoned(.decidesOverStaleEntry(index: proposal.index)))
@@ -92,8 +96,8 @@ extension Replica {
     if log.lastIndex != last { broadcastAppend(&leadership) }
   }
 
-  /// The highest index for which the leader holds a self-approved entry or a vote, or 0. Stale entries don't count (rule E5): deciding
-  /// their indexes would only append a no-op for each.
+  /// The highest index for which the leader has a vote or a proposal in its own slots, or 0. Stale proposals, which have not arrived
+  /// recently, don't count: deciding their indexes would only append a no-op for each (rule E5).
   mutating func heldIndexMax(_ leadership: inout Leadership) -> LogIndex {
     max(tracksFreshness ? slots.fresh.lastIndex : slots.lastIndex, leadership.fast.possibleEntries.lastIndex)
   }
@@ -123,7 +127,7 @@ extension Replica {
 
   /// Picks the value with the most votes, among those whose payloads the leader has (rule E2). A tie goes to the lowest content ID.
   ///
-  /// The leader's self-approved entry counts as a vote if it is fresh (rule E5), even before that vote has arrived.
+  /// The proposal in the leader's own slot counts as a vote unless it is stale (rule E5), even before that vote has arrived.
   private mutating func choose(at index: LogIndex, proposal: Entry?, _ leadership: inout Leadership) -> LeaderChoice {
     var values: ValueList = leadership.fast.possibleEntries.values(at: index)
     if values.lacksPayloads { values = withPayloads(values, slot: proposal ?? slots.entry(at: index)) }

@@ -1,5 +1,5 @@
-/// Tracks how long each undecided index has waited for a decision (rule L3). An index starts waiting when the leader first holds a
-/// self-approved entry or a vote at that index or a higher one.
+/// Tracks how long each index has waited for the leader to choose its value, so that the leader can do without a quorum after a timeout
+/// (rule L3). An index starts waiting when the leader first has a fast proposal or a vote there or at a higher index.
 ///
 /// An index keeps waiting until it is decided, even if its votes expire, so the highest waiting index never decreases. It is
 /// therefore enough to record one range of indexes (a `Step`) for each tick at which the highest waiting index increased. All indexes in a
@@ -24,8 +24,8 @@ package struct UndecidedClock: Hashable, Sendable {
 
   init() {}
 
-  /// Advances the timers by one tick. `held` is the highest index that is waiting for a decision, for example because it has a
-  /// self-approved entry or a vote. `last` is the last log index.
+  /// Advances the timers by one tick, drops those up to `last`, the end of the log, and starts one for any new indexes up to `held`, the
+  /// highest index that waits for the leader to choose its value.
   ///
   /// Complexity: linear in the length of `steps`, which is bounded by the decision timeout in ticks.
   mutating func tick(held: LogIndex, after last: LogIndex) {

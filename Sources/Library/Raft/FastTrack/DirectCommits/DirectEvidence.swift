@@ -1,4 +1,5 @@
-/// The copies of acknowledgements and votes that a proposer has received in its current term (rule E6.3).
+/// The acknowledgements and votes that voters have copied to a proposing follower in its current term. From them it can tell that its entry
+/// is committed before the leader says so (rule E6.3).
 package struct DirectEvidence: Hashable, Sendable {
   struct Acknowledgement: Hashable, Sendable {
     var node: NodeID
@@ -17,6 +18,7 @@ package struct DirectEvidence: Hashable, Sendable {
   /// The highest index that `node` has acknowledged, or 0.
   package func acknowledged(by node: NodeID) -> LogIndex { acknowledgements.first { $0.node == node }?.index ?? 0 }
 
+  /// Records that `node` has the leader's log up to `index`.
   mutating func acknowledge(_ index: LogIndex, by node: NodeID) {
     let position: Int = acknowledgements.firstIndex { $0.node >= node } ?? acknowledgements.count
     if position < acknowledgements.count && acknowledgements[position].node == node {

@@ -1,4 +1,5 @@
-/// The leader's state for direct commits (rule E6). It is empty without `ProtocolRules.commitsDirectly`.
+/// The leader's state for direct commits, in which a follower counts the acknowledgements of its own proposal (rule E6). It is empty
+/// without `ProtocolRules.commitsDirectly`.
 package struct DirectLeadership: Hashable, Sendable {
   /// A follower that waits for copies of the acknowledgements of its entry.
   struct Waiter: Hashable, Sendable, AtIndex {
@@ -19,12 +20,14 @@ package struct DirectLeadership: Hashable, Sendable {
   package internal(set) var heldReads: [HeldRead] = []
   var waiters = FrontTrimmedArray<Waiter>()
 
+  /// Permits followers to commit up to `index` by their own count, and notes that `node` waits for the acknowledgements of that entry.
   mutating func release(_ index: LogIndex, to node: NodeID) {
     released = index
     waiters.append(Waiter(index: index, node: node))
   }
 
-  /// The release for an append of the entries in `first...last`, or nil if no follower waits for them.
+  /// The permission to commit directly that an append of the entries in `first...last` carries, with the followers that proposed them. Nil
+  /// if no follower waits for them.
   package func release(from first: LogIndex, through last: LogIndex) -> DirectRelease? {
     var waiting = NodeIDSet()
     var position: Int = waiters.position(of: first)

@@ -8,10 +8,12 @@
 /// by votes        propose to all    append; votes to the proposer ✓
 /// ```
 extension Replica {
-  /// Whether a message of the current term is a copy for this node to count.
+  /// Whether a message of the current term is a voter's copy of an acknowledgement or vote, which this follower counts to commit its own
+  /// proposal.
   @inline(__always)
   func countsAsCopy(_ message: Message) -> Bool { message.isCopy && config.rules.commitsDirectly && role == .follower && !message.reject }
 
+  /// Counts a voter's copy of its append response, and commits this follower's proposals if that completes a quorum.
   mutating func countAcknowledgement(in copy: Message) {
     guard copy.index > log.knownCommit else { return }
     direct.evidence.acknowledge(copy.index, by: copy.from)
@@ -36,7 +38,8 @@ extension Replica {
     commitDirectly()
   }
 
-  /// Commits as much as the evidence allows. Only the fast commit index advances, even on acknowledgements (rule R15).
+  /// Lets a follower commit, without waiting for the leader, as far as the copied acknowledgements and votes prove and the leader has
+  /// permitted. Only the fast commit index advances, even on acknowledgements (rule R15).
   mutating func commitDirectly() {
     guard role == .follower else { return }
     let before: LogIndex = log.knownCommit
@@ -49,13 +52,14 @@ extension Replica {
     if log.knownCommit > before { resolveProposals() }
   }
 
-  /// Whether this node's voters are those that the leader had when it appended `index`.
+  /// Whether this node has applied every membership change up to `index`, and so counts a quorum among the same voters as the leader.
   package func knowsVoters(through index: LogIndex) -> Bool {
     if tracker.config.voters.incoming.isEmpty { return false }
     return broken.contains(.countsWithLaggingConfiguration) || !hasUnappliedConfChanges(through: index)
   }
 
-  /// Commits the highest released entry of this term that a classic quorum has acknowledged, as the leader would (rule R6).
+  /// Commits the highest entry of this term that a majority has acknowledged, as the leader would (rule R6), but no further than the leader
+  /// has permitted (`released`).
   private mutating func commitByAcknowledgements() {
     let evidence: DirectEvidence = direct.evidence
     let index: LogIndex = min(tracker.config.voters.committedIndex { evidence.acknowledged(by: $0) }, evidence.released)
@@ -82,7 +86,8 @@ extension Replica {
     }
   }
 
-  /// Whether ``directVotes(for:at:)`` reaches its quorum for the leader's entry. This runs for every copy, so it avoids allocating.
+  /// Whether the votes copied to this proposer make a fast quorum for the leader's entry at `index`. It counts as ``directVotes(for:at:)``
+  /// does, but without allocating, because it runs for every copy.
   private mutating func hasFastQuorumOfCopies(at index: LogIndex, _ reader: inout LogReader) -> Bool {
     let voters: NodeIDSet = tracker.config.voters.incoming.voters
     let quorum: Int = fastCommitQuorum(voters: voters.count)
@@ -97,6 +102,7 @@ extension Replica {
     return followerCount + leaderCount >= quorum && direct.evidence.votes.hasValue(matching: entry, digest: digest)
   }
 
+  /// Marks the entries up to `index` as committed on this follower's own count of a quorum.
   mutating func commitDirectly(through index: LogIndex) {
     raiseFastCommitIndex(to: index)
     directCommit.index = index
@@ -104,7 +110,7 @@ extension Replica {
     trace(.fastCommit, in: .full, .index(released))
   }
 
-  /// The voters that this node knows to have acknowledged an uncommitted index, against the classic quorum.
+  /// Tallies the voters whose copied acknowledgements cover an uncommitted index, and compares them with a majority.
   package func directAcknowledgements(of index: LogIndex) -> QuorumCount {
     count { direct.evidence.acknowledged(by: $0) >= index ? true : nil }
   }

@@ -1,6 +1,8 @@
-/// The leader's part in direct commits: it releases indexes, and holds the reads that could miss them (rules E6.1, E6.4).
+/// The leader's part in direct commits. It *releases* an index, which permits the proposer to count a quorum and commit by itself, and it
+/// delays the reads that could miss such a commit (rules E6.1, E6.4).
 extension Replica {
-  /// Remembers whether a fast proposer asks for direct commits. Its entry may be decided long after the proposal arrived.
+  /// Remembers whether a fast proposer wants to count the voters' replies itself (a direct commit). The leader needs to know that when it
+  /// appends the entry, which may be long after the proposal arrived.
   mutating func noteAsker(of proposal: Message, _ leadership: inout Leadership) {
     if proposal.wantsDirectCommit && tracker.progress.position(of: proposal.from) != nil {
       leadership.direct.askers.insert(proposal.from)
@@ -9,11 +11,12 @@ extension Replica {
     }
   }
 
-  /// For model checking only: the leader treats these nodes as having asked, which merges the states that differ in who has.
+  /// For model checking only: the leader acts as if these nodes had asked for direct commits, so that states that differ only in who has
+  /// asked become equal.
   package mutating func assumeAskers(_ nodes: NodeIDSet) { withLeadership { $1.direct.askers = nodes } }
 
-  /// Whether the proposer of the leader's self-approved entry at `index` counts for itself. It needs the leader's entry to do so, which
-  /// the leader therefore appends without waiting for votes (rule E1).
+  /// Whether the proposal in the leader's slot at `index` is from a node that counts the replies itself. That node needs the leader's
+  /// append to do so, so the leader appends without waiting for votes (rule E6.1).
   mutating func isAwaitedDirectly(at index: LogIndex, _ leadership: inout Leadership) -> Bool {
     guard config.rules.commitsDirectly, let entry: Entry = slots.entry(at: index) else { return false }
     return leadership.direct.askers.contains(entry.content.node)
@@ -29,7 +32,8 @@ extension Replica {
     copyAcknowledgement(of: log.lastIndex, to: proposer)
   }
 
-  /// Rule E6.4: a client may already have been told that a released entry is committed, so a read must include it.
+  /// Raises a read index to the highest index that a follower may commit by itself. That follower may already have told its client of the
+  /// commit, so a read must include the entry (rule E6.4).
   func readIndex(atLeast commit: LogIndex, _ leadership: inout Leadership) -> LogIndex {
     broken.contains(.readsIgnoreRelease) ? commit : max(commit, leadership.direct.released)
   }
@@ -41,7 +45,8 @@ extension Replica {
     record(.readHeld(index: index, from: request.from.ifAny ?? id))
   }
 
-  /// Answers the held reads whose indexes have committed. Call this whenever one of the leader's commit indexes advances.
+  /// Answers the reads that waited for their read index to commit, and forgets which proposers waited for the committed entries. Call this
+  /// whenever one of the leader's commit indexes advances.
   mutating func finishReleasedEntries(_ leadership: inout Leadership) {
     let commit: LogIndex = log.knownCommit
     leadership.direct.forgetWaiters(through: commit)

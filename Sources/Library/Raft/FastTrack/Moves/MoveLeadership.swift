@@ -1,4 +1,5 @@
-/// The leader's state for moving the losers of collisions (rule E10). It is empty without `ProtocolRules.movesLosers`.
+/// The leader's state for *moves*: when two fast proposals collide at an index, it appends the loser at the end of its log (rule E10). It
+/// is empty without `ProtocolRules.movesLosers`.
 package struct MoveLeadership: Hashable, Sendable {
   /// A proposal that a transfer or a full log keeps the leader from appending.
   package struct Waiting: Hashable, Sendable {
@@ -14,18 +15,20 @@ package struct MoveLeadership: Hashable, Sendable {
   package internal(set) var waiting: [Waiting] = []
   var memories: [MoveMemory] = []
 
+  /// Whether this leader has already moved the proposal to a later index, or has refused to.
   func verdict(on content: ContentID) -> MoveMemory.Verdict {
     memories.first { $0.proposer == content.node }?.verdict(on: content) ?? .open
   }
 
-  /// Remembers the ID of a moved entry, or of a proposal that will never have one.
+  /// Records that a proposal was moved (its ID then has the mark of a moved entry) or refused, so that a resent one is not appended twice.
   mutating func remember(_ content: ContentID) {
     let position: Int = memories.firstIndex { $0.proposer == content.node } ?? memories.count
     if position == memories.count { memories.append(MoveMemory(proposer: content.node)) }
     memories[position].insert(content)
   }
 
-  /// Keeps a proposal for `ticks` ticks from now. If there is no room, its retransmission brings it back.
+  /// Queues a losing proposal that the leader cannot append yet, for `ticks` ticks from now. If the queue is full, the proposer's
+  /// retransmission brings it back.
   mutating func keep(_ entry: Entry, ticks: Int, countMax: Int) {
     if let position: Int = waiting.firstIndex(where: { $0.entry.content == entry.content }) {
       waiting[position].ticksLeft = ticks
@@ -34,7 +37,7 @@ package struct MoveLeadership: Hashable, Sendable {
     }
   }
 
-  /// Drops the proposals that are no longer retransmitted, just as a slot goes stale (rule E5).
+  /// Ages the queued proposals by one tick, and drops those whose proposers have stopped resending them.
   mutating func ageWaiting() {
     for position in waiting.indices { waiting[position].ticksLeft -= 1 }
     waiting.removeAll { $0.ticksLeft <= 0 }

@@ -15,6 +15,7 @@ struct MoveMemory: Hashable, Sendable {
 
   init(proposer: NodeID) { self.proposer = proposer }
 
+  /// Looks up whether a proposal was moved to a later index or refused. One that is older than all in a full memory is `forgotten`.
   func verdict(on content: ContentID) -> Verdict {
     let position: Int = contents.partitionPoint { $0.original < content }
     if position < contents.count && contents[position].original == content { return contents[position].isMoved ? .moved : .refused }

@@ -1,14 +1,18 @@
-/// Rule E10.2: a leader offers moves only while every member has the setting, because an older release could recover a moved entry.
+/// A leader *offers moves* when it promises to append the loser of a collision at a later index. It does so only while every member has the
+/// setting, because an older release could recover a moved entry and commit it twice (rule E10.2).
 ///
 /// A member that is down cannot say so, and a new leader then relies on the last offer that it saw. The member may return with an older
 /// release, so a fast quorum must have answered. The rest are less than half of any election's voters (rule R1), and under rule E5 a
 /// leader recovers only what more than half report.
 extension Replica {
+  /// Lets a new leader presume that the other members support moves if the previous leader offered them, so that a member that is down does
+  /// not hold up the offer.
   mutating func inheritMoveSupport(_ leadership: inout Leadership) {
     guard proposer.wasMoveOffered || broken.contains(.silenceAllowsMoves) && config.rules.movesLosers else { return }
     leadership.moves.presumedSupporters = NodeIDSet(otherMembers)
   }
 
+  /// Reads from a follower's append or heartbeat response whether it supports moves, and updates the leader's offer if that is news.
   @inline(__always)
   mutating func noteMoveSupport(in message: Message, _ leadership: inout Leadership) {
     guard message.kind.announcesMoves, message.from != id else { return }
@@ -30,6 +34,8 @@ extension Replica {
     if leadership.moves.isOffered || policies.needsMoveOffer { broadcastAppend(&leadership) }
   }
 
+  /// Recomputes whether the leader offers to move the losers of collisions: every other member must support that, and only a few of them
+  /// may be merely presumed to.
   mutating func updateMoveOffer(_ leadership: inout Leadership) {
     let others: [NodeID] = otherMembers
     let supporters: [NodeID] = others.filter { leadership.moves.supporters.contains($0) }
@@ -45,7 +51,8 @@ extension Replica {
 
   private var otherMembers: [NodeID] { tracker.progress.ids.filter { $0 != id } }
 
-  /// A silent learner counts against this limit too, because it may become a voter.
+  /// How many members may be presumed to support moves without having answered: as many as a fast quorum can do without. A silent learner
+  /// counts too, because it may become a voter.
   private var presumedSupporterCountMax: Int {
     if broken.contains(.movesOfferedWithoutQuorum) { return .max }
     if tracker.config.voters.isJoint { return 0 }
@@ -62,7 +69,8 @@ extension Replica {
     }
   }
 
-  /// Takes the offer, or its absence, from the leader's append or heartbeat.
+  /// Notes from the leader's append or heartbeat whether it offers to move a proposal that loses its index to a later one. If so, a
+  /// collision costs no time, and this node may use the fast track at once.
   @inline(__always)
   mutating func noteMoveOffer(in message: Message) {
     guard config.rules.movesLosers else { return }

@@ -6,7 +6,8 @@
 /// leader    y    x*      x and y were both proposed for index 5, and y arrived first
 /// ```
 extension Replica {
-  /// Moves the entries of a fast proposal that have lost their indexes. Call this after deciding those that have won.
+  /// Appends at the end of the log those entries of a fast proposal whose indexes went to other values, or queues them for later. Call this
+  /// after deciding those that have won.
   mutating func moveLosers(in proposal: Message, _ leadership: inout Leadership) {
     guard proposal.moveTerm > 0, haltReason == nil else { return }
     guard proposal.moveTerm == term || broken.contains(.laterLeaderMoves) else { return }
@@ -20,7 +21,7 @@ extension Replica {
     if log.lastIndex != last { broadcastAppend(&leadership) }
   }
 
-  /// Tries again to move the proposals that had to wait, and keeps those that still must.
+  /// Tries again to append the losing proposals that had to wait, as for a transfer or a full log, and keeps those that still must.
   mutating func moveWaitingLosers(_ leadership: inout Leadership) {
     let waiting: [MoveLeadership.Waiting] = leadership.moves.waiting
     let remaining: [MoveLeadership.Waiting] = waiting.filter { proposal in
@@ -54,7 +55,8 @@ extension Replica {
     return true
   }
 
-  /// Returns false if a transfer or the uncommitted size limit prevents the append.
+  /// Appends a proposal that lost its index at the end of the log, with its ID marked as moved. Returns false if a transfer or the
+  /// uncommitted size limit prevents that.
   private mutating func appendMoved(_ proposal: Entry, _ leadership: inout Leadership) -> Bool {
     guard leadership.transferee == noNode, increaseUncommittedSize(by: proposal.payloadSizeInBytes, &leadership) else { return false }
     let entry: Entry = stamped(Entry(content: proposal.content.moved, data: proposal.data), index: log.lastIndex + 1)
@@ -69,6 +71,7 @@ extension Replica {
 
 /// Rule E10.6: a refusal frees a proposer that would otherwise wait for a moved entry in vain.
 extension Replica {
+  /// Tells a proposer that the leader of `moveTerm` will never commit its proposal at a later index, so that it can stop waiting for that.
   mutating func refuseMove(of proposal: Entry, in moveTerm: Term) {
     record(.moveRefused(content: proposal.content, index: proposal.index))
     let name = Entry(index: proposal.index, content: proposal.content)
@@ -78,7 +81,8 @@ extension Replica {
     send(refusal)
   }
 
-  /// Whether the classically committed log reaches a term after `moveTerm`, with no moved entry for the proposal on the way.
+  /// Whether this log proves that the leader of `moveTerm` can no longer commit the proposal at a later index: an entry of a later term is
+  /// classically committed, and no moved entry for the proposal precedes it.
   mutating func logRulesOutMove(of proposal: Entry, in moveTerm: Term) -> Bool {
     guard moveTerm > 0, moveTerm < term, log.termOrZero(at: log.committed) > moveTerm else { return false }
     // A leader knows where its own term begins even after a compaction.

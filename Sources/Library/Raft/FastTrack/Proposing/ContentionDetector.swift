@@ -46,7 +46,7 @@ package struct ContentionDetector: Hashable, Sendable {
     for _ in 0..<min(count, Self.cautionMax - forwarded.count) { forwarded.append(Forwarded(foreignEntryCountBefore: foreignEntryCount)) }
   }
 
-  /// Records entries appended by the leader.
+  /// Counts the client entries that the leader has appended as `node`'s own or as other nodes'. The latter are the sign of contention.
   mutating func note(_ entries: [Entry], of node: NodeID, leader: NodeID) {
     for position in entries.indices where !entries[position].data.isEmpty && !entries[position].kind.isConfChange {
       noteValue(at: entries[position].index, namedBy: entries[position].content.node, of: node, leader: leader)
@@ -77,19 +77,22 @@ package struct ContentionDetector: Hashable, Sendable {
     }
   }
 
-  /// Records that this node's fast proposal was committed at the index it targeted.
+  /// Records that this node's fast proposal was committed at its index. If no other node's entry was appended meanwhile, the node needs one
+  /// uncontended proposal fewer to use the fast track.
   package mutating func win(since foreignEntryCountBefore: UInt64) {
     updateQuietCount(since: foreignEntryCountBefore)
     if quiet > 0 { caution = max(caution - 1, 1) }
   }
 
-  /// Records that another value was committed at the index that this node's fast proposal targeted.
+  /// Records that another value won the index of this node's fast proposal, and doubles the number of uncontended proposals that the node
+  /// needs before it uses the fast track again.
   package mutating func lose() {
     quiet = 0
     caution = min(2 * caution, Self.cautionMax)
   }
 
-  /// Lets a node that has not been losing start on the fast track, because a collision now costs it no time (rule E10).
+  /// Credits the node with one uncontended proposal, which is enough for the fast track unless it has been losing. It is called when the
+  /// leader offers to move losers, so that a collision costs no time (rule E10).
   mutating func assumeQuiet() { quiet = max(quiet, 1) }
 
   /// Stops tracking the proposals that were forwarded to a previous leader.
@@ -98,6 +101,8 @@ package struct ContentionDetector: Hashable, Sendable {
     placedCount = 0
   }
 
+  /// Extends the streak of uncontended proposals if no other node's entry was appended since the proposal was made, and otherwise resets
+  /// it.
   private mutating func updateQuietCount(since foreignEntryCountBefore: UInt64) {
     quiet = foreignEntryCount == foreignEntryCountBefore ? min(quiet + 1, Self.cautionMax) : 0
   }

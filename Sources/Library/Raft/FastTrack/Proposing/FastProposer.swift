@@ -95,7 +95,8 @@ package struct FastProposer: Hashable, Sendable {
 }
 
 extension FastProposer {
-  /// Starts tracking a proposal that targets `entry.index`.
+  /// Starts tracking a proposal that targets `entry.index`. `moveTerm` is the term whose leader may append it at a later index if it loses
+  /// this one, or 0.
   package mutating func add(_ entry: Entry, moveTerm: Term = 0) {
     if !inFlight.isEmpty && entry.index <= inFlight[inFlight.count - 1].entry.index { isInOrder = false }
     inFlight.append(Pending(entry: entry))
@@ -129,7 +130,7 @@ extension FastProposer {
     inFlight[position].ticks = min(retransmitTicks, tickCountMax) - 1
   }
 
-  /// The `refusalMovesProposal` mutant: moves a proposal away from its target index even though nothing has committed at that index.
+  /// Injects the bug `refusalMovesProposal` for tests: a proposal gives up its index although nothing has committed there.
   mutating func moveProposal(at index: LogIndex) {
     guard let position = inFlight.indices.first(where: { inFlight[$0].entry.index == index && inFlight[$0].lostAt == nil }) else { return }
     backOff(position, ticks: 1)
@@ -162,6 +163,7 @@ extension FastProposer {
     checkOrder()
   }
 
+  /// Recomputes ``isInOrder``: whether every proposal in flight still targets its first index, and those indexes ascend.
   mutating func checkOrder() {
     isInOrder = inFlight.indices.allSatisfy { position in
       let hasFirstTarget: Bool = inFlight[position].attempt == 1 && inFlight[position].lostAt == nil
@@ -193,7 +195,7 @@ extension FastProposer {
     return Array(lost[..<count])
   }
 
-  /// Makes the lost proposals wait for the next tick.
+  /// Delays sending the proposals that lost their indexes to the leader until the next tick. The first one holds up the rest.
   mutating func postponeHandover() { lost[0].ticks = 1 }
 
   /// Ages every proposal by one tick, and removes and returns those that are `ticksMax` ticks old.

@@ -34,7 +34,8 @@ extension Replica {
     return receiptForAppended(entries.count)
   }
 
-  /// Ages the node's slots and proposals by one tick. A proposal that is still open after two election timeouts expires (rule E4).
+  /// Ages the proposals that the node stores or has made by one tick. One of its own that is still open after two election timeouts
+  /// expires, with an unknown outcome (rule E4).
   mutating func tickLifetimes() {
     slots.fresh.tick()
     ageHeldHandovers()
@@ -44,13 +45,13 @@ extension Replica {
     handOverLostProposals()
   }
 
-  /// Reports a proposal's outcome as unknown. It may still commit, so it must not be handed over.
+  /// Gives up on a proposal, and reports its outcome as unknown. It may still commit, so it must not be sent again as a classic proposal.
   private mutating func expire(_ proposal: FastProposer.Pending) {
     if broken.contains(.expiredProposalHandedOver) && proposal.lostAt == nil {
       return proposer.addLost(FastProposer.Pending(entry: proposal.entry))
     }
     let index: LogIndex = proposal.lostAt ?? proposal.entry.index
-    // A vote for the node's own copy could still revive the proposal.
+    // Mark the node's own copy as stale, because a vote for it could still revive the proposal.
     if slots.entry(at: index)?.content == proposal.entry.content { slots.fresh.remove(index) }
     let outcome: FastOutcome = .unknown(content: proposal.entry.content, index: index)
     fastOutcomes.append(outcome)

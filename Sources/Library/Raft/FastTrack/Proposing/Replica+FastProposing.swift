@@ -36,10 +36,11 @@ extension Replica {
     return .appended(index: first, term: term, content: log.entry(at: first)?.content ?? .none)
   }
 
-  /// Returns why a proposal must use the classic track, or nil if it can use the fast track.
+  /// Returns why a batch of `count` proposals must be forwarded to the leader, or nil if it can be broadcast on the fast track.
   private mutating func reasonForClassic(count: Int) -> ClassicReason? {
     if proposer.isSuspended { return .off }
     if leader == noNode { return .noLeader }
+    // Only an entry of the current term shows that this log matches the leader's (rule R2).
     if log.lastPosition.term != term { return .gateClosed }
     if config.rules.yieldsUnderContention && !proposer.contention.isQuiet {
       return .contention(quiet: proposer.contention.quiet, caution: proposer.contention.caution)

@@ -28,7 +28,8 @@ extension Replica {
     retryLostProposals()
   }
 
-  /// Looks up a proposal's committed index in this node's own log.
+  /// Settles a proposal by the value that this node's log has at its committed index. If that is compacted, the outcome is unknown, unless
+  /// another node may still tell.
   private mutating func resolveFromLog(_ position: Int, _ reader: inout LogReader) {
     if proposer[moveAt: position].hasLostIndex { return }
     let index: LogIndex = proposer.inFlight[position].entry.index
@@ -64,6 +65,8 @@ extension Replica {
     retryLostProposals(committed: rejection.commit)
   }
 
+  /// Settles a proposal if the rejection says that its index is committed. If the index merely has another value, resends the proposal
+  /// soon.
   private mutating func resolve(_ position: Int, from rejection: FastRejection) {
     if rejection.index <= rejection.commit {
       let takesCompactionForLoss: Bool = rejection.occupant == nil && broken.contains(.compactedRejectionMovesProposal)
@@ -89,8 +92,10 @@ extension Replica {
     proposer.markResolved(position)
   }
 
+  /// Handles a proposal whose index went to another value. Depending on the settings, the proposer waits for the leader to append it at a
+  /// later index, forwards it as a classic proposal, or tries a new index.
   private mutating func lose(_ position: Int, to winner: ContentID) {
-    // A pipeline that its own moved entries push along has had only one collision.
+    // Losing to this node's own earlier proposal, which the leader moved here, is no new sign of contention.
     let isOwnMove: Bool = winner.isMoved && winner.node == id
     if config.rules.yieldsUnderContention && !isOwnMove { proposer.contention.lose() }
     let loss: ProposalLoss = mutated(ProposalLoss(mayBeMoved: proposer[moveAt: position].term > 0, response: policies.afterLoss))

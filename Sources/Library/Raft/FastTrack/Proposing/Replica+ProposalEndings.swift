@@ -15,17 +15,19 @@ extension Replica {
   }
 }
 
-/// Rule E7.2. A handover reaches the leader a round trip later than a classic proposal would have, and may then meet a transfer or a full
-/// log. Holding it is as safe as a delay in the network.
+/// A *handover* is a fast proposal that lost its index and is forwarded as a classic one. It reaches the leader a round trip late, and may
+/// then meet a transfer or a full log. Holding it is as safe as a delay in the network (rule E7.2).
 extension Replica {
-  /// Whether a classic proposal is a handover that this node can keep until it is able to append or forward it.
+  /// Whether a forwarded proposal is a handover (a fast proposal that lost its index), and this node has room to queue it until it can
+  /// append or forward it.
   func mayHold(_ proposal: Message) -> Bool {
     guard guardsProposalEndings, proposal.handoverTicks > 0, !broken.contains(.handoversNotHeld) else { return false }
     let mayPassOn: Bool = role == .leader || !config.disableProposalForwarding
     return mayPassOn && direct.heldHandovers.count < config.fastProposalsMax
   }
 
-  /// Appends or forwards a handover. If that is not possible now, keeps it until it is, or until it expires.
+  /// Appends or forwards a handover (a fast proposal that lost its index). If that is not possible now, queues it until it is, or until it
+  /// expires.
   mutating func submitOrHold(_ handover: Message) {
     guard let reason: ProposalRefusal = submit(handover: handover) else { return }
     record(.handoverHeld(proposer: handover.from, reason: reason))
@@ -39,6 +41,7 @@ extension Replica {
     }
   }
 
+  /// Appends or forwards the queued handovers (fast proposals that lost their indexes), oldest first, until one has to wait again.
   mutating func submitHeldHandovers() {
     while let first: Message = direct.heldHandovers.first, haltReason == nil, submit(handover: first) == nil {
       direct.heldHandovers.removeFirst()
@@ -46,6 +49,7 @@ extension Replica {
     }
   }
 
+  /// Ages the queued handovers (fast proposals that lost their indexes) by one tick, drops those that have expired, and retries the rest.
   mutating func ageHeldHandovers() {
     if direct.heldHandovers.isEmpty { return }
     for handover in direct.heldHandovers where handover.handoverTicks <= 1 { record(.handoverExpired(proposer: handover.from)) }
@@ -54,7 +58,7 @@ extension Replica {
     submitHeldHandovers()
   }
 
-  /// Appends or forwards a handover, or returns why that has to wait.
+  /// Appends or forwards a handover (a fast proposal that lost its index), or returns why that has to wait.
   private mutating func submit(handover: Message) -> ProposalRefusal? {
     // These checks keep each retry from logging a dropped proposal.
     if leader == noNode { return .noLeader }
@@ -72,9 +76,11 @@ extension Replica {
 
 /// Rule E7.3. One compacted log does not make an outcome unknown, because another log or the leader's memory may still hold it.
 extension Replica {
+  /// Whether a proposer keeps asking other nodes which value won an index that one log has compacted.
   var looksBeyondCompaction: Bool { policies.looksBeyondCompaction && !broken.contains(.compactionEndsProposal) }
 
-  /// Whether a rejection from a compacted log leaves the proposer with nowhere else to look.
+  /// Whether a rejection from a node that has compacted the proposal's index leaves nobody to ask which value won: the sender is the
+  /// leader, and this node has compacted the index too. Without rule E7.3, any such rejection is final.
   func isLastResort(_ rejection: FastRejection) -> Bool {
     !looksBeyondCompaction || (rejection.sender == leader && rejection.index < log.firstIndex)
   }

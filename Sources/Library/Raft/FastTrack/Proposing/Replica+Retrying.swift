@@ -13,6 +13,7 @@ extension Replica {
     }
   }
 
+  /// Resends a proposal for the same index, in case it or its answers were lost.
   private mutating func resend(_ position: Int) {
     let entry: Entry = proposer.inFlight[position].entry
     // If rejections report outcomes, a retry is resent to every node too, because any of them may know its outcome (rule E3).

@@ -1,6 +1,7 @@
 /// A follower that truncates its log *demotes* the entries that the leader does not replace: it keeps them in its slots (rule R7).
 extension Replica {
-  /// Returns the leader-approved entries above `index` that are about to be truncated, and that a slot may hold.
+  /// Returns the log entries above `index`, which are about to be truncated and must be kept in slots (*demoted*), because they may have
+  /// counted toward a fast quorum. Membership changes and moved entries are left out.
   ///
   /// - Throws: Any storage error. Entries must not be truncated unless they can be read and kept as self-approved entries.
   mutating func entriesToDemote(above index: LogIndex) throws(RaftError) -> [Entry] {

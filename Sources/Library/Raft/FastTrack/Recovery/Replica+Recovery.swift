@@ -17,8 +17,8 @@ struct RecoveryChoice {
 }
 
 extension Replica {
-  /// Returns the entries that a new leader recovers, from the end of its log up to the first index at which it keeps nothing. Fast commits
-  /// are in order, so no later index is committed.
+  /// Returns the entries that a new leader must append because they may have committed on the fast track, judging by what its voters
+  /// reported. It stops at the first index where it keeps nothing: fast commits are in order, so no later one is committed.
   mutating func recoveredEntries(from candidacy: Candidacy) -> [Entry] {
     let grants: [NodeID] = tracker.config.voters.voters.ids.filter { candidacy.votes.vote(of: $0) == true }
     var recovered: [Entry] = []
@@ -37,7 +37,8 @@ extension Replica {
     return recovered
   }
 
-  /// What a voter has reported for an index. The candidate's own report is its self-approved entry.
+  /// The entry that a voter reported with its vote for an index beyond the candidate's log. For the candidate, it is the one in its own
+  /// slot.
   private func reportedEntry(of voter: NodeID, at index: LogIndex, in candidacy: Candidacy) -> Entry? {
     if voter == id { return broken.contains(.ownSlotsNotRecovered) ? nil : slots.entry(at: index) }
     // A moved entry counts as no report (rule E10.1).

@@ -1,8 +1,8 @@
 /// A node that votes for a candidate *reports* every entry that it holds beyond the candidate's log (rule R9). The Fast Raft paper calls
 /// these reports hints.
 extension Replica {
-  /// Returns the entries to report to a candidate whose log ends at `index`: self-approved and leader-approved ones, with their payloads,
-  /// but no membership changes or moved entries.
+  /// Returns the entries that a voter reports to a candidate whose log ends at `index`, so that it can recover fast commits: all later ones
+  /// in the log and the slots, except for membership changes and moved entries.
   ///
   /// - Throws: Any storage error. A node that cannot report its entries must not grant its vote.
   func hints(above index: LogIndex) throws(StorageError) -> [Entry] {

@@ -1,20 +1,25 @@
-/// Every node stores a fast proposal in the empty slot at its index, and *votes*: it tells the leader what that slot holds (rule R2).
+/// Rule R2: a node stores a fast proposal in the empty slot at its index, and *votes*: it tells the leader what that slot holds. It does so
+/// only if its last log entry is from the current term, which shows that its log matches the leader's.
 ///
-/// A proposal never replaces what is in a slot, so the vote may be for an earlier proposal. It leaves once the slot is durable (rule R11).
+/// A *slot* holds one entry for an index beyond the end of the log. That entry is *self-approved*, since no leader has chosen it, while
+/// those in the log are *leader-approved*. A proposal never replaces what is in a slot, so the vote may be for an earlier proposal. The
+/// vote leaves once the slot is durable (rule R11).
 extension Replica {
-  /// Whether this node may cast fast votes (rule R2). Its last leader-approved entry must be from the current term, which proves that its
-  /// log is a prefix of the leader's.
+  /// Whether this node may cast fast votes (rule R2). Its last log entry must be from the current term, which proves that its log is a
+  /// prefix of the leader's.
   @inline(__always)
   package var mayCastFastVotes: Bool { mayCastFastVotes(lastTerm: log.lastPosition.term) }
 
   @inline(__always)
   func mayCastFastVotes(lastTerm: Term) -> Bool { lastTerm == term || broken.contains(.voterGateAlwaysOpen) }
 
-  /// The highest index at which a node may store a self-approved entry or count a fast vote (rule L5).
+  /// The end of the *fast window* of a log that ends at `last`: the highest index at which a node stores a fast proposal or counts a vote.
+  /// This bounds its memory (rule L5).
   @inline(__always)
   func windowEnd(behind last: LogIndex) -> LogIndex { broken.contains(.windowUnbounded) ? .max : last + config.fastWindow }
 
-  /// Stores the entries of a fast proposal where the node has none yet, and votes at their indexes.
+  /// Stores each entry of a fast proposal in the slot for its index, beyond the log, unless that is taken. Then votes: it tells the leader
+  /// what those slots hold.
   mutating func handleFastProposal(_ proposal: Message) {
     guard fastPath else { return }
     let filling: SlotFilling = fillSlots(with: proposal)
@@ -30,7 +35,8 @@ extension Replica {
     withLeadership { $0.handleAsLeader(proposal, after: filling, &$1) }
   }
 
-  /// Does what only the leader does with a fast proposal: it decides the indexes that need not wait for votes, and moves the losers.
+  /// Does what only the leader does with a fast proposal, once it has stored it: appends the values that need not wait for votes, and
+  /// appends those that lost their indexes at later ones.
   private mutating func handleAsLeader(_ proposal: Message, after filling: SlotFilling, _ leadership: inout Leadership) {
     if config.rules.commitsDirectly { noteAsker(of: proposal, &leadership) }
     if let wantedThrough: LogIndex = filling.wantedThrough { leadership.fast.wantedThrough = wantedThrough }
@@ -48,7 +54,7 @@ extension Replica {
   /// and their votes are repeated in turn. Every lost vote is therefore recovered eventually, and the repeat count affects only how long
   /// that takes.
   ///
-  /// - Parameter prepared: Votes without payloads for some of the range. Usually they are all that is needed.
+  /// - Parameter prepared: Votes without payloads that the caller has already built for part of the range. They are sent if they cover it.
   private mutating func voteForSlots(from first: LogIndex, through last: LogIndex, prepared: [Entry] = []) {
     guard leader != noNode else {
       // Clear the last vote target, so that the node sends its votes for all self-approved entries once it learns of a leader.
@@ -83,7 +89,8 @@ extension Replica {
     }
   }
 
-  /// Sends votes for all self-approved entries, once the node may vote (rule R2) and knows the leader (rule L4).
+  /// Votes for all the fresh proposals in this follower's slots, once per term, as soon as its log matches the leader's (rules R2, L4).
+  /// Votes that it sent in earlier terms no longer count.
   mutating func voteForHeldSlots() {
     guard fastPath, !slots.isEmpty, role == .follower, leader != noNode, mayCastFastVotes else { return }
     let target = LastVoteTarget(term: term, leader: leader)

@@ -9,14 +9,15 @@ struct SlotFilling {
   /// The entries that the leader could not store, because it has a stale self-approved entry with another value there (rule E5).
   var overStaleSlots: [Entry] = []
 
+  /// Extends the range of indexes to vote for. Calls come in index order.
   fileprivate mutating func hold(_ indexes: ClosedRange<LogIndex>) { held = (held?.lowerBound ?? indexes.lowerBound)...indexes.upperBound }
 }
 
-/// Why a proposed entry cannot be stored as a self-approved entry.
+/// Why a proposed entry cannot be stored in the slot for its index.
 private enum SlotObstacle {
   /// The leader-approved log has an entry at the index.
   case covered
-  /// The last leader-approved entry is not from the current term (rule R2).
+  /// The last log entry is not from the current term, so the log may not match the leader's (rule R2).
   case gateClosed
   /// There already is a self-approved entry at the index.
   case filled
@@ -25,8 +26,8 @@ private enum SlotObstacle {
 }
 
 extension Replica {
-  /// Stores the entries of a fast proposal as self-approved entries, where the node has none yet and the rules allow it. Consecutive entries
-  /// that meet no obstacle are stored together.
+  /// Stores the entries of a fast proposal in their *slots*, the places for entries beyond the log that no leader has chosen yet. Returns
+  /// what to vote for. Consecutive entries that meet no obstacle are stored together.
   mutating func fillSlots(with message: Message) -> SlotFilling {
     var filling = SlotFilling()
     let last = log.lastPosition
@@ -49,6 +50,7 @@ extension Replica {
     return filling
   }
 
+  /// Returns why a fast proposal for `index` cannot be stored beyond a log that ends at `last`, or nil if it can.
   @inline(__always)
   private mutating func obstacle(at index: LogIndex, after last: EntryPosition) -> SlotObstacle? {
     if index <= last.index && !broken.contains(.coveredSlotFilled) { return .covered }
@@ -57,7 +59,8 @@ extension Replica {
     return index > windowEnd(behind: last.index) ? .beyondWindow : nil
   }
 
-  /// Stores the entries at `positions` of a fast proposal, none of which meets an obstacle.
+  /// Puts the entries at `positions` of a fast proposal into their empty slots, marked as self-approved (not chosen by a leader), and notes
+  /// in `filling` that the node can vote for them.
   private mutating func store(_ positions: Range<Int>, of message: Message, lastLeaderTerm: Term, _ filling: inout SlotFilling) {
     var own = message.entries.part(positions)
     for position in own.indices {
@@ -78,7 +81,8 @@ extension Replica {
     filling.hold(own[0].index...own[own.count - 1].index)
   }
 
-  /// Handles an entry of a fast proposal that cannot be stored.
+  /// Handles an entry of a fast proposal that cannot be stored. Depending on the obstacle, the node rejects it, ignores it, or votes for
+  /// what the slot already holds.
   private mutating func meet(_ obstacle: SlotObstacle, with entry: Entry, in message: Message, _ filling: inout SlotFilling) {
     let last = log.lastPosition
     switch obstacle {
@@ -95,7 +99,8 @@ extension Replica {
     }
   }
 
-  /// Keeps the self-approved entry at a proposal's index, which is never overwritten (rule R2). It may be the same proposal.
+  /// Handles a proposal for a slot that is already filled. The slot is never overwritten (rule R2), so the node votes for what it holds,
+  /// unless that is stale. If it is the same proposal, it becomes fresh again.
   private mutating func keepSlot(against entry: Entry, _ filling: inout SlotFilling) {
     guard let held = slots.entry(at: entry.index) else { return }
     requireSamePayload(held, entry)

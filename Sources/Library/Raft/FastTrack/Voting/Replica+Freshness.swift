@@ -5,7 +5,8 @@ extension Replica {
   @inline(__always)
   var tracksFreshness: Bool { config.rules.boundsProposals && !broken.contains(.staleSlotsCountAsFresh) }
 
-  /// Whether the node may vote for its self-approved entry at `index` or, as the leader, choose it.
+  /// Whether the proposal in the slot at `index` last arrived in this term and within an election timeout. Only then may the node vote for
+  /// it or, as the leader, choose it.
   @inline(__always)
   package func isFresh(at index: LogIndex) -> Bool { !tracksFreshness || slots.fresh.contains(index) }
 
@@ -16,16 +17,17 @@ extension Replica {
   @inline(__always)
   package var hasStaleSlots: Bool { tracksFreshness && slots.fresh.count < slots.count }
 
-  /// Records that the node has just received the proposal that it holds at `index`.
+  /// Records that the proposal in the slot at `index` has just arrived, so that the node may vote for it for another election timeout.
   @inline(__always)
   mutating func refreshSlot(at index: LogIndex) {
     if tracksFreshness { slots.fresh.refresh(index, ticks: config.electionTicks) }
   }
 
-  /// Votes for the fresh self-approved entries in `first...last`, and repeats the votes for the lowest `repeatCount` fresh entries below
-  /// that range (rules E5, L4).
+  /// Votes for the slots in `first...last` whose proposals arrived recently (rule E5), and repeats the votes for the lowest `repeatCount`
+  /// such slots below that range, in case they were lost (rule L4).
   mutating func voteForFreshSlots(from first: LogIndex, through last: LogIndex, repeatCount: Int, omitsPayloads: Bool) {
     var votes: [Entry] = []
+    // Observers get one record for each run of adjacent slots.
     var run: Range<Int> = 0..<0
     for index in slots.fresh.indexes(from: first, through: last, lowerCount: repeatCount) {
       guard let entry: Entry = slots.entry(at: index) else { continue }

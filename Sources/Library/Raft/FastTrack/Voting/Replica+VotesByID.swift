@@ -33,8 +33,8 @@ extension Replica {
     send(Message(kind: .fastVote, to: voter, index: first.index, entries: wanted, reject: true))
   }
 
-  /// Repeats the requested votes with their payloads. These are ordinary votes, so the node sends them only if its last leader-approved
-  /// entry is from the current term (rule R2).
+  /// Answers the leader's request for payloads that it lacks, by repeating the votes with their payloads. Like any votes, they are sent
+  /// only if the last log entry is from the current term (rule R2).
   mutating func repeatVotesInFull(from first: LogIndex, through last: LogIndex?, askedBy sender: NodeID) {
     guard role == .follower, sender == leader, mayCastFastVotes, let last else { return }
     if tracksFreshness { return voteForFreshSlots(from: first, through: last, repeatCount: 0, omitsPayloads: false) }

@@ -8,7 +8,7 @@ extension BrokenRules {
   /// Whether a demoted entry gives way to the self-approved entry that its index had before.
   var restoresFormerSlots: Bool { contains(.formerSlotContentWins) }
 
-  /// Whether messages of this kind from an earlier term are processed.
+  /// Whether a bug injected for tests makes the node process messages of this kind from an earlier term.
   package func acceptsOlderTerm(of kind: MessageKind) -> Bool {
     switch kind {
     case .fastVote: contains(.votesOfOlderTermsCount)
@@ -20,7 +20,7 @@ extension BrokenRules {
     }
   }
 
-  /// Whether messages of this kind are sent before the state they depend on is durable.
+  /// Whether a bug injected for tests sends messages of this kind before the state they depend on is durable.
   @inline(__always)
   package func sendsBeforeDurable(_ kind: MessageKind) -> Bool { !isEmpty && mutantSendsBeforeDurable(kind) }
 

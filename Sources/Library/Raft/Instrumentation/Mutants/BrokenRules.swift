@@ -19,7 +19,7 @@ package struct BrokenRules: Hashable, Sendable {
 
   package init() {}
 
-  /// Whether `rule` is disabled.
+  /// Whether `rule` is disabled, that is, whether a test has injected this bug. Always false without the `Program` trait.
   @inline(__always)
   package func contains(_ rule: BrokenRule) -> Bool {
     guard Self.hooksAreCompiledIn else { return false }

@@ -1,6 +1,6 @@
 /// Mutants that violate the decision and commit rules (R4, R5).
 extension Replica {
-  /// The `decisionReplaced` mutant: re-decides an uncommitted index when another value has more votes.
+  /// Injects the bug `decisionReplaced` for tests: the leader overwrites an uncommitted entry when another value has more votes.
   ///
   /// - Returns: Whether an entry was replaced, which truncates all later entries.
   mutating func replaceDecided(_ leadership: inout Leadership) -> Bool {
@@ -22,12 +22,14 @@ extension Replica {
     return false
   }
 
+  /// Injects bugs for tests into the count for a fast commit. A correct node gets `commit` back.
   @inline(__always)
   mutating func mutated(_ commit: FastCommit?, _ leadership: inout Leadership) -> FastCommit? {
     broken.isSound ? commit : falsifiedFastCommit(&leadership)
   }
 
-  /// Gathers the evidence again, because a mutant may commit with fewer votes than a correct leader looks at.
+  /// Counts the holders of the next fast commit with the injected bugs. It starts anew, because a faulty leader may commit with fewer votes
+  /// than a correct one looks at.
   private mutating func falsifiedFastCommit(_ leadership: inout Leadership) -> FastCommit? {
     let votes: PossibleEntries = leadership.fast.possibleEntries
     let skippedTo: LogIndex? = broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(votes) : nil
@@ -43,6 +45,8 @@ extension Replica {
     return commit
   }
 
+  /// How many holders the injected bugs add to a fast quorum: votes for other values, or the leader counted twice or before its write is
+  /// done.
   private func falseHolderCount(of commit: FastCommit, _ votes: PossibleEntries) -> Int {
     var count: Int = 0
     if broken.contains(.eagerLeaderCountsAnyVote) && config.rules.appendsEagerly {
@@ -56,7 +60,7 @@ extension Replica {
     return count + (broken.contains(.leaderCountedTwice) && (isDurable || countsEarly) ? 1 : 0)
   }
 
-  /// The `fastCommitOutOfOrder` mutant: returns the highest decided index with a fast quorum, ignoring lower indexes.
+  /// Injects the bug `fastCommitOutOfOrder` for tests: returns the highest appended index with a fast quorum, ignoring lower indexes.
   private func indexCommittedOutOfOrder(_ possibleEntries: PossibleEntries) -> LogIndex? {
     let quorum = fastCommitQuorum(voters: tracker.config.voters.incoming.voters.count)
     return possibleEntries.tallies.last { tally in
@@ -67,6 +71,7 @@ extension Replica {
 }
 
 extension BrokenRules {
+  /// Injects bugs for tests: drops some of the conditions under which a leader may commit on fast votes. A correct node gets `gate` back.
   @inline(__always)
   func mutated(_ gate: FastTrackGate) -> FastTrackGate {
     if isSound { return gate }

@@ -1,5 +1,6 @@
 extension Replica {
-  /// The `votesCommitWithoutEntry` mutant: commits the next index on a fast quorum of votes, whatever the leader appends there.
+  /// Injects the bug `votesCommitWithoutEntry` for tests: a proposer commits the next index on a fast quorum of votes, whatever the leader
+  /// appends there.
   mutating func commitByVotesAlone() {
     let index: LogIndex = log.knownCommit + 1
     guard let value: Entry = direct.evidence.votes.tally(at: index)?.values.first else { return }

@@ -1,5 +1,6 @@
 /// Mutants that violate the rules of elections.
 extension BrokenRules {
+  /// Injects bugs for tests: lets a learner, or a node with a pending snapshot, campaign. A correct node gets `standing` back.
   @inline(__always)
   func mutated(_ standing: MemberStanding) -> MemberStanding {
     var standing: MemberStanding = standing
@@ -8,6 +9,7 @@ extension BrokenRules {
     return standing
   }
 
+  /// Injects bugs for tests: skips some of the checks before a vote is granted. A correct node gets `request` back.
   func mutated(_ request: VoteRequest) -> VoteRequest {
     var request: VoteRequest = request
     if contains(.severalVotesInTerm) { request.isVoteFree = true }
@@ -16,9 +18,11 @@ extension BrokenRules {
     return request
   }
 
+  /// Injects a bug for tests: counts a refused vote as granted. A correct node gets `isGranted` back.
   func mutated(isGranted: Bool) -> Bool { isGranted || contains(.refusalCountsAsGrant) }
 
-  /// Returns a new candidacy, or one that has kept the votes or the reports of the previous campaign.
+  /// Injects bugs for tests: a new campaign keeps the votes or the reported entries of the previous one. A correct node gets `candidacy`
+  /// back.
   func mutated(_ candidacy: Candidacy, after older: RoleState) -> Candidacy {
     var candidacy: Candidacy = candidacy
     if contains(.olderGrantsKept), let kept: CampaignVotes = older.votes { candidacy.votes = kept }
@@ -26,6 +30,8 @@ extension BrokenRules {
     return candidacy
   }
 
+  /// Injects bugs for tests: a node takes the commit index from an election message although it leads, or has another entry there. A
+  /// correct node gets `shared` back.
   func mutated(_ shared: SharedCommit) -> SharedCommit {
     var shared: SharedCommit = shared
     if contains(.leaderTakesSharedCommit) { shared.isLeader = false }
@@ -33,7 +39,8 @@ extension BrokenRules {
     return shared
   }
 
-  /// Returns the term that a message of the pre-vote round reveals, unless a mutant overlooks it.
+  /// Injects bugs for tests: a node that learns of a commit from a pre-vote message overlooks the sender's term. A correct node gets
+  /// `senderTerm` back.
   func mutated(senderTerm: Term?, of message: Message) -> Term? {
     let isOverlooked: Bool = message.kind == .preVote ? contains(.sharedCommitKeepsTerm) : contains(.grantedCommitKeepsTerm)
     return isOverlooked ? nil : senderTerm
@@ -41,7 +48,8 @@ extension BrokenRules {
 }
 
 extension Replica {
-  /// Returns the last index of the candidate that has sent a vote request. The voter reports the entries above it.
+  /// Returns the candidate's last index, above which a voter reports its entries. For tests, it injects a bug that reports nothing with a
+  /// repeated vote, and takes off what a faulty candidate has overstated.
   func mutated(_ lastIndex: LogIndex, in request: Message) -> LogIndex {
     if broken.isSound { return lastIndex }
     if broken.contains(.repeatedGrantWithoutHints) && vote == request.from { return max(log.lastIndex, slots.lastIndex) }

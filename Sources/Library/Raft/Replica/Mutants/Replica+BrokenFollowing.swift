@@ -1,6 +1,7 @@
 /// Mutants that mishandle commit indexes, truncations and snapshots.
 extension Replica {
-  /// Returns the commit indexes for a heartbeat, which a correct leader has clamped to the follower's match index.
+  /// Injects bugs for tests: a heartbeat's commit indexes are not clamped to the follower's match index. A correct node gets `indexes`
+  /// back.
   @inline(__always)
   mutating func mutated(sent indexes: CommitIndexes) -> CommitIndexes {
     var indexes: CommitIndexes = indexes
@@ -9,7 +10,8 @@ extension Replica {
     return indexes
   }
 
-  /// Returns the commit indexes to take from the leader's message, which a correct follower has clamped to the last matching index.
+  /// Injects bugs for tests: a follower takes the leader's commit indexes beyond the last matching entry, or lowers its fast one. A correct
+  /// node gets `indexes` back.
   @inline(__always)
   mutating func mutated(learned indexes: CommitIndexes, from message: Message) -> CommitIndexes {
     var indexes: CommitIndexes = indexes
@@ -23,7 +25,8 @@ extension Replica {
   @inline(__always)
   private var neverClampsFast: Bool { broken.contains(.fastFrontierUnclamped) }
 
-  /// Returns the truncated entries to demote after an append. A mutant may also empty the slots.
+  /// Injects bugs for tests: an append discards the truncated entries, which must be kept in slots, or empties the slots. A correct node
+  /// gets `cut` back.
   @inline(__always)
   mutating func mutated(truncated cut: [Entry], isConflict: Bool) -> [Entry] {
     if broken.isSound { return cut }
@@ -34,7 +37,8 @@ extension Replica {
     return []
   }
 
-  /// Returns the entries above a restored snapshot to demote. A mutant may also empty the slots.
+  /// Injects bugs for tests: restoring a snapshot discards the entries above it, which must be kept in slots, or empties the slots. A
+  /// correct node gets `cut` back.
   mutating func mutated(aboveSnapshot cut: [Entry]) -> [Entry] {
     if broken.contains(.snapshotWipesSlots) { slots.removeAll() }
     return broken.contains(.rebasingDropsEntries) ? [] : cut
@@ -42,6 +46,7 @@ extension Replica {
 }
 
 extension BrokenRules {
+  /// Injects bugs for tests into the checks that decide whether a follower restores a snapshot. A correct node gets `offer` back.
   func mutated(_ offer: SnapshotOffer) -> SnapshotOffer {
     var offer: SnapshotOffer = offer
     if contains(.olderSnapshotRestored) { offer.isObsolete = false }

@@ -1,12 +1,12 @@
 /// Mutants that send wrong messages or mishandle storage acknowledgements.
 extension Replica {
-  /// Marks all entries up to `index` as stable without checking which entries were actually written.
+  /// Injects a bug for tests: marks all entries up to `index` as stable, without checking which entries were actually written.
   mutating func countAsWritten(through index: LogIndex) {
     guard index >= log.unstable.offset, let term = log.unstable.term(at: index) else { return }
     log.unstable.stable(to: EntryPosition(term: term, index: index))
   }
 
-  /// Lets a mutant remove the self-approved entries that are in the way of a fast proposal.
+  /// Injects bugs for tests: empties the slots that a fast proposal targets, so that it overwrites them. It does nothing in a correct node.
   @inline(__always)
   mutating func mutateSlots(before proposal: Message, after last: EntryPosition) {
     guard !broken.isSound, mayCastFastVotes(lastTerm: last.term) else { return }
@@ -16,7 +16,7 @@ extension Replica {
     }
   }
 
-  /// The `votesForWhatIsProposed` mutant: votes for the proposed entries regardless of which self-approved entries the node holds.
+  /// Injects the bug `votesForWhatIsProposed` for tests: votes for the proposed entries, whatever the node's slots hold.
   mutating func voteForProposed(_ entries: [Entry]) {
     guard leader != noNode, let last = entries.last else { return }
     send(Message(kind: .fastVote, to: leader, index: last.index, entries: entries))

@@ -1,5 +1,6 @@
 /// Mutants that mishandle a proposal.
 extension Replica {
+  /// Injects bugs for tests into what a proposer does after its proposal has lost its index. A correct node gets `loss` back.
   func mutated(_ loss: ProposalLoss) -> ProposalLoss {
     var loss: ProposalLoss = loss
     if broken.contains(.handoverFollowsLostIndex) { loss.mayBeMoved = false }
@@ -9,6 +10,6 @@ extension Replica {
 }
 
 extension BrokenRules {
-  /// Returns a starting node's count of starts, which is part of its content IDs.
+  /// Injects a bug for tests: a node forgets its count of starts, and so reuses content IDs. A correct node gets `incarnation` back.
   func mutated(incarnation: UInt64) -> UInt64 { contains(.incarnationForgotten) ? 1 : incarnation }
 }

@@ -7,6 +7,8 @@ extension Replica {
     return matches.isEmpty ? .max : matches[decisionQuorum(voters: matches.count) - 1]
   }
 
+  /// Injects bugs for tests: the leader commits with a wrong quorum, or commits an earlier term's entry by counting replicas. A correct
+  /// node gets `commit` back.
   @inline(__always)
   mutating func mutated(_ commit: ClassicCommit?) -> ClassicCommit? {
     if broken.isSound { return commit }
@@ -15,7 +17,7 @@ extension Replica {
     return commit
   }
 
-  /// The commit index as computed by the enabled mutants.
+  /// The commit index under the injected bugs, which count learners, mishandle a joint configuration, or use too small a quorum.
   private mutating func brokenCommittedIndex() -> LogIndex {
     let voters = tracker.config.voters
     let progress = tracker.progress
@@ -28,10 +30,11 @@ extension Replica {
     return min(indexMatched(in: voters.incoming), indexMatched(in: voters.outgoing))
   }
 
-  /// Returns the result of an election as the mutants count it.
+  /// Injects bugs for tests into the count of an election. A correct node gets `result` back.
   @inline(__always)
   func mutated(_ result: VoteResult, of votes: CampaignVotes) -> VoteResult { broken.isSound ? result : falsified(result, of: votes) }
 
+  /// Counts an election with the injected bugs, which mishandle a joint configuration or use too small a quorum.
   private func falsified(_ result: VoteResult, of votes: CampaignVotes) -> VoteResult {
     let voters: JointConfig = tracker.config.voters
     if broken.contains(.electionByIncomingHalf) { return voters.incoming.voteResult(of: votes.vote(of:)) }

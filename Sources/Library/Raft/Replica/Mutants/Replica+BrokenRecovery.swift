@@ -1,6 +1,6 @@
 /// Mutants that violate the recovery rules (R9, R10).
 extension Replica {
-  /// Returns the entries to report to a candidate, without those that a mutant leaves out.
+  /// Injects bugs for tests: a voter leaves out some of the entries that it must report to a candidate. A correct node gets `held` back.
   func mutated(hints held: [Entry], above index: LogIndex) -> [Entry] {
     if broken.contains(.nothingReported) { return [] }
     let held: [Entry] = broken.contains(.staleEntriesUnreported) ? slots.entries.filter { $0.index > index } : held
@@ -15,6 +15,7 @@ extension Replica {
     return held
   }
 
+  /// Injects bugs for tests into a new leader's choice of the value to recover at `index`. A correct node gets `choice` back.
   func mutated(_ choice: RecoveryChoice?, at index: LogIndex, among entries: [Entry], grants: Int) -> RecoveryChoice? {
     if broken.isSound { return choice }
     var falsified: RecoveryChoice? = otherValue(than: choice, among: entries)
@@ -25,6 +26,7 @@ extension Replica {
     return falsified
   }
 
+  /// Injects bugs for tests: where the most reported value lacks a majority, recovery stops, takes an empty entry, or takes another value.
   private func otherValue(than choice: RecoveryChoice?, among entries: [Entry]) -> RecoveryChoice? {
     guard var choice else { return nil }
     if broken.contains(.recoveryStopsWithoutMajority) && !choice.hasMajority { return nil }
@@ -43,7 +45,8 @@ extension Replica {
     return choice
   }
 
-  /// Lets a mutant append a recovered entry with its old term or a new content ID, and returns whether it did.
+  /// Injects bugs for tests: appends a recovered entry with its old term or a new content ID. Returns whether it did, which a correct node
+  /// never does.
   mutating func mutantAppends(recovered entry: Entry, _ leadership: inout Leadership) -> Bool {
     if broken.isSound { return false }
     var entry: Entry = entry
