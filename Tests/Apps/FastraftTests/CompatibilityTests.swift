@@ -34,7 +34,9 @@ import Testing
   }
 
   /// A token keeps the rules of its release, whereas a scenario runs every later rule that leaves its events as they are.
-  private func withoutRules(_ scenario: String) -> String { scenario.replacing(#/ rules=0\.1[01]/#, with: "") }
+  private func withoutRules(_ scenario: String) -> String {
+    scenario.replacing(#/ rules=0\.1[01]/#, with: "").replacing(#/; the state there is [0-9a-f]+/#, with: "")
+  }
 
   @Test(arguments: Sample.last(1, of: releases)) func scenarios(release: String) throws {
     let paths = try unpack("scenarios", of: release)

@@ -103,6 +103,9 @@ import Testing
     return run
   }
 
+  /// A new cluster's first election already shows an early acknowledgement, so that search starts before it.
+  private func beforeAnyViolation(_ run: Run) -> Run { run.cluster.violations.isEmpty ? run : Run(settings: run.settings) }
+
   /// The saved branch must break the property by itself, and no longer once the rule is back.
   private func checkViolation(in found: Run, dependsOn rule: String) throws {
     let text = found.sessionText()
@@ -117,7 +120,7 @@ import Testing
 
   @Test(arguments: RuleTalk.all.map(\.mutant.name) + ["M14", "M15"]) func itFindsWhatABrokenRuleAllows(rule: String) throws {
     for seed in Seeds.range(usual: 20, sample: 1) {
-      let found = try find("violation", from: try newCluster("nodes=5 seed=\(seed) break=\(rule)"))
+      let found = try find("violation", from: beforeAnyViolation(try newCluster("nodes=5 seed=\(seed) break=\(rule)")))
       let property = try #require(found.cluster.violations.first?.checker)
       #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), \(property) is violated.") == true)
       try checkViolation(in: found, dependsOn: rule)
@@ -126,7 +129,7 @@ import Testing
 
   @Test(arguments: RuleTalk.all.map(\.scenario.name)) func itFindsTheLossInTheClusterOfEachTalk(talk: String) throws {
     let settings = try #require(BuiltInScenario.named(talk)).scenario().settings
-    let found = try find("violation", from: Start(newCluster: settings).run)
+    let found = try find("violation", from: beforeAnyViolation(Start(newCluster: settings).run))
     #expect(found.settings.messageBytesMax == settings.messageBytesMax)
     try checkViolation(in: found, dependsOn: talk)
   }

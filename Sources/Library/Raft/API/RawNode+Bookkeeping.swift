@@ -43,7 +43,7 @@ extension RawNode {
     guard books != nil else { return }
     if let snapshot: Snapshot = ready.snapshot {
       books?.wrappedValue.memberships.add(snapshot.confState, from: snapshot.index)
-      // The snapshot may hide that a member was replaced.
+      // The snapshot may hide that a member was replaced, and the new one's proposals must not be taken for repeats of the old one's.
       books?.wrappedValue.forwards = ReceivedForwards()
     }
     ready.readStates = ready.readStates.compactMap { books?.wrappedValue.reads.finish($0) }

@@ -117,7 +117,8 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     fresh.remove(through: index)
   }
 
-  /// Removes the self-approved entry at `index`. A correct node does this only to a moved entry (rule E10.1).
+  /// Removes the self-approved entry at `index`. A correct node does this only if it finds a moved entry there, which
+  /// no slot may hold (rule E10.1).
   mutating func remove(at index: LogIndex) {
     guard let position = held.position(at: index) else { return }
     held.remove(at: position)

@@ -37,7 +37,8 @@ extension Replica {
     !config.rules.legacy.overlooksHiddenCommit && position.term < term && !broken.contains(.grantedCommitNotHidden)
   }
 
-  /// Whether a granted vote or pre-vote carries the commit index (rule E9.1).
+  /// Whether a granted vote or pre-vote carries the commit index. Without it, a candidate might never learn that a membership change has
+  /// committed, and wait for the votes of former members (rule E9.1).
   private func sharesCommit(withGrantTo candidate: NodeID) -> Bool {
     config.rules.avoidsMembershipStalls && candidate != id && !broken.contains(.grantsOmitCommit)
   }

@@ -48,8 +48,16 @@ extension LargeStepWalk {
     if happens(1, inEvery: 2) { followers.reverse() }
     let appendCount: Int = 1 + walker.draw(below: 2)
     for follower in followers.prefix(majorityFollowerCount(of: leader)) {
+      dropAppendsOfEarlierTerms(from: leader, to: follower)
       replicate(from: leader, to: follower, appendCountMax: appendCount)
     }
+  }
+
+  /// They would use up the few appends that the follower gets.
+  private mutating func dropAppendsOfEarlierTerms(from leader: NodeID, to follower: NodeID) {
+    guard let term: Term = walker.cluster.running(leader)?.term else { return }
+    let appends: [InFlightMessage] = deliverable { $0.sender == leader && $0.message.to == follower && $0.message.kind == .append }
+    for append in appends where append.message.term < term { walker.apply(.drop(append.number)) }
   }
 
   /// - Parameter returning: A former leader that campaigns, or nil for any node.
