@@ -21,8 +21,7 @@ import Testing
     #expect(row[.classic].fastCount == 0)
     #expect(row[.fast].delaysAtLeader?.median == 2)
     #expect(row[.fast].delaysAtProposer?.median == 3)
-    // With each of the two seeds, the first proposal goes through the leader, because the proposer has not yet ruled out contention.
-    #expect(row[.fast].fastCount == 10)
+    #expect(row[.fast].fastCount == 12)
     // The fast track needs more messages, because every node receives the proposal and votes.
     #expect(row[.fast].messagesPerEntry > row[.classic].messagesPerEntry)
     #expect(row[.fast].bytesPerEntry > row[.classic].bytesPerEntry)
@@ -37,10 +36,10 @@ import Testing
     for row in TrackComparison.measure(workloads, plan: plan, lossPermille: 0, seeds: 1...1, rounds: 5) {
       let eager = try #require(row[.eager].millisecondsAtProposer)
       #expect(row[.eager].committedCount == row[.eager].proposalCount)
-      for mode in [TrackMode.classic, .fast] {
-        let other = try #require(row[mode].millisecondsAtProposer)
-        #expect(eager.mean <= other.mean && eager.median <= other.median && eager.p99 <= other.p99, "\(row.workload.name), \(mode)")
-      }
+      let classic = try #require(row[.classic].millisecondsAtProposer)
+      #expect(eager.mean <= classic.mean && eager.median <= classic.median && eager.p99 <= classic.p99, "\(row.workload.name)")
+      // Unlike under the paper's rules, the first proposal goes through the leader, so only the medians are comparable.
+      #expect(eager.median <= (try #require(row[.fast].millisecondsAtProposer)).median, "\(row.workload.name)")
     }
   }
 
@@ -66,16 +65,22 @@ import Testing
   }
 
   @Test(
-    "Contending proposers back off, and are hardly slower than on the classic track", arguments: Sample.take(1, of: NetworkPlan.all),
+    "Contending proposers that yield are hardly slower than on the classic track", arguments: Sample.take(1, of: NetworkPlan.all),
     [0, 10])
   func contended(plan: NetworkPlan, loss: Int) throws {
     let row = compare(plan, .contended, loss: loss, rounds: 12)
-    #expect(row[.fast].committedCount == row[.fast].proposalCount)
-    let fast = try #require(row[.fast].millisecondsAtProposer)
+    #expect(row[.eager].committedCount == row[.eager].proposalCount)
+    let yielding = try #require(row[.eager].millisecondsAtProposer)
     let classic = try #require(row[.classic].millisecondsAtProposer)
-    #expect(fast.median <= classic.median / 0.9)
-    #expect(fast.p99 <= 1.5 * classic.p99)
-    #expect(row[.fast].messagesPerEntry <= 1.1 * row[.classic].messagesPerEntry)
+    #expect(yielding.median <= classic.median / 0.9)
+    #expect(yielding.p99 <= 1.5 * classic.p99)
+    #expect(row[.eager].messagesPerEntry <= 1.1 * row[.classic].messagesPerEntry)
+  }
+
+  @Test("Under the paper's rules, proposers keep colliding") func collisionsOfThePaper() throws {
+    let row = compare(.datacenter, .contended, rounds: 12)
+    #expect(row[.fast].committedCount == row[.fast].proposalCount)
+    #expect(try #require(row[.fast].millisecondsAtProposer).median > 2 * (try #require(row[.classic].millisecondsAtProposer)).median)
   }
 
   @Test("Every proposal commits despite message loss, on either track") func losses() {
