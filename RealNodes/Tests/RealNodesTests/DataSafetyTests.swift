@@ -133,6 +133,8 @@ import Testing
       }
       try await servers.start(1...3)
       try await eventually("all meet") { [1, 2].allSatisfy { servers.hasConnected($0, to: 3) } }
+      // Until its first election, a cluster needs all its founders.
+      for node in 1...2 { try await servers.retryUntilOK(node, "keys/first", put: "value") }
       await servers.kill(3)
       try stale.write(to: servers.data(of: 3).appending(path: "log"))
       try await servers.start(3)
