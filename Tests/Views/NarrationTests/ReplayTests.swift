@@ -64,6 +64,19 @@ import Testing
     #expect(winner.outcome == .recovered && winner.reasons.first == "it took index 2, where ‘x’ was committed")
   }
 
+  @Test func aValueThatDisplacesACommittedOneIsAnsweredOnceItsNodeCommitsIt() throws {
+    let lines = "propose 2 a to 1 3; deliver all FastVote; crash 1; propose 5 b to 4; campaign 5 with 4 3; settle"
+    let run = try Run("nodes=5 fast break=M2", lines)
+    #expect(run.cluster.node(5)?.knownCommit ?? 0 >= 2)
+    let winner = try #require(run.results(0..<run.requestCount).first { $0.label == "b" })
+    #expect(winner.isAnswered && winner.timeText.isEmpty)
+  }
+
+  @Test func aMovedValueEndsDifferentlyFromOneThatWonItsIndex() throws {
+    let again = try replayed(try Run.opened("contend 2 a 4 b; settle"), with: "recommended")
+    #expect(again.compare(branch: 0)?.conclusion == "S1 leads in both, and 2 of 2 requests end differently.")
+  }
+
   @Test(arguments: ["classic", "recommended", "slow-disks", "latency=80ms", "nodes=3"])
   func theBranchHasItsOwnSettingsWhereverItGoes(words: String) throws {
     let run = try Run.opened("propose 2 x; settle; propose 3 y; settle")

@@ -68,7 +68,7 @@ struct TallyRow {
   private static func reports(of tally: VoteTally, in view: ClusterView, name: (String) -> String) -> [TallyRow] {
     guard tally.options.contains(where: { !$0.isAbsence }) else { return [] }
     let supports = tally.options.map { option in
-      if option.isAbsence { return Support(option, of: tally, label: "no entry:", role: .dim) }
+      if option.isAbsence { return Support(option, of: tally, label: "none reported:", role: .dim) }
       return Support(
         option, of: tally, label: name(option.label), role: MessageView.Purpose.fastTrack.role(colourNumber: option.colourNumber))
     }

@@ -198,7 +198,7 @@ struct TallySentence {
       return holders.map { "\(duty): \($0) \(hold) it\(need)" } + [duty]
     }
     let choice = "\(counter) keeps \(value)"
-    let holders = "\(counted(rule.count, "voter")) \(rule.count == 1 ? "holds" : "hold") it"
-    return ["\(choice) by choice: only \(holders), not \(rule.needed)", "\(choice); only \(holders)", choice]
+    let reports: String = "\(counted(rule.count, "voter")) reported it"
+    return ["\(choice) by choice: only \(reports), not \(rule.needed)", "\(choice); only \(reports)", choice]
   }
 }

@@ -23,8 +23,9 @@ package struct Credit: Sendable {
   }
 
   package var sentence: String {
-    if added > 0 && added.magnitude <= tolerance {
-      return "Direct commits \(directPart); the fast track's \(format(added.magnitude)) may be chance."
+    if added != 0 && added.magnitude <= tolerance {
+      let amount: String = (added < 0 ? "cost of " : "") + format(added.magnitude)
+      return "Direct commits \(directPart); the fast track's \(amount) may be chance."
     }
     return "Direct commits \(directPart), and the fast track \(addedPart)."
   }
@@ -35,7 +36,7 @@ package struct Credit: Sendable {
   }
 
   private var addedPart: String {
-    if added.magnitude <= tolerance { return "adds nothing" }
+    if added == 0 { return "adds nothing" }
     if added < 0 { return "costs \(format(added.magnitude))" }
     return direct > 0 ? "\(format(added.magnitude)) more" : "saves \(format(added.magnitude))"
   }

@@ -26,11 +26,13 @@ package struct ResultBuilder {
     result.isStranded = status.isStranded
     result.committedAfter = request.commit?.path.count
     result.isCommittedByTimer = request.commit?.path.steps.last.map { $0.message == nil } ?? false
-    result.isAnswered = request.answer != nil
+    result.isAnswered = cluster.isAnswered(request)
     result.hasPause = pause != nil
     let causes = (pause == nil ? backOffReasons : nil) ?? reasons(for: status)
     result.reasons = withSecondCommit(pause.map { pause in causes.map { "\(pause); \($0)" } + [pause] } ?? causes)
-    if result.outcome != .lost { result.timeText = durationText((request.answer?.time ?? cluster.time) - request.time) }
+    // The history has no time for the answer to a value that took a committed one's index.
+    let hasTime: Bool = result.outcome != .lost && result.isAnswered == (request.answer != nil)
+    if hasTime { result.timeText = durationText((request.answer?.time ?? cluster.time) - request.time) }
     let path = cluster.requestHistory.wait(ofRequestAt: position, in: cluster)
     result.isCountable = path.plainCount != nil
     var start = request.time

@@ -87,12 +87,12 @@ extension Cluster {
       if let answerEvent = records[position].answer?.event, answerEvent < latestEvent { continue }
       let request = records[position]
       if clients[request.node]?.state == .waiting {
-        let isWaiting = request.answer == nil && request.loss == nil && !request.isRead
+        let isWaiting = !isAnswered(request) && request.loss == nil && !request.isRead
         if isWaiting { clients[request.node]?.earlierLabels.insert(values.label(request.value.displayText), at: 0) }
         continue
       }
       var state = ClientView.State.waiting
-      if request.answer != nil {
+      if isAnswered(request) {
         state = .answered
       } else if isLost(request) && !isStillAwaited(request) {
         state = .lost

@@ -16,11 +16,11 @@ extension RunDifference {
     let hasLostIndex: Bool
     let readValue: String?
 
-    init(_ request: RequestRecord) {
+    init(_ request: RequestRecord, in cluster: Cluster) {
       hasSucceeded = request.commit != nil || request.answer != nil
       isLost = request.loss != nil
       isKept = request.keptBy != nil
-      hasLostIndex = request.lostIndex != nil
+      hasLostIndex = request.lostIndex != nil || request.move(in: cluster.commits) != nil
       readValue = request.readValue
     }
   }
@@ -116,7 +116,7 @@ extension RunDifference {
       }
       let name = (key.isRead ? "The read of " : "") + key.value.newsName
       let topic = Topic(heading: name + (key.number > 1 ? ", request \(key.number)" : ""), texts: texts)
-      let endsDifferently = differs { $0.request(key).map(Fate.init) }
+      let endsDifferently = differs { ending in ending.request(key).map { Fate($0, in: ending.cluster) } }
       if endsDifferently { differing.append(topic) } else { alike.append(topic) }
     }
     return (differing, alike.filter { $0.differs } + alike.filter { !$0.differs })
