@@ -24,7 +24,7 @@ struct Compare: ParsableCommand {
 
       The modes are classic Raft, Fast Raft under the paper's rules, direct commits alone and the recommended settings. The row \
       "direct only" is the recommended settings with fast proposals suspended, so only what "recommended" gains on it is due to the fast \
-      track. In every mode, proposers that keep colliding go through the leader. \
+      track. Except under the paper's rules, proposers that keep colliding go through the leader. \
       The last two columns name the proposer that fares worst, and give its mean wait relative to classic Raft.
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
