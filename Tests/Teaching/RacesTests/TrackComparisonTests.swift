@@ -83,6 +83,11 @@ import Testing
     #expect(try #require(row[.fast].millisecondsAtProposer).median > 2 * (try #require(row[.classic].millisecondsAtProposer)).median)
   }
 
+  @Test("Under the paper's rules, a follower's proposal commits once a busy leader has stopped") func busyLeader() {
+    let row = compare(.farProposer, .busy)
+    #expect(row[.fast].committedCount == row[.fast].proposalCount)
+  }
+
   @Test("Every proposal commits despite message loss, on either track") func losses() {
     for plan in NetworkPlan.all {
       let row = compare(plan, .node(5), loss: 100)

@@ -20,7 +20,7 @@ struct Compare: ParsableCommand {
       Otherwise, simulates five nodes with S1 as the leader. \
       First each follower proposes on its own, then the leader does, and then all followers \
       propose at once. The row "follower" pools the results of the four followers. In the row "busy", one client writes back to back at \
-      the leader, and each follower makes one proposal per seed that collides with those writes.
+      the leader for an election timeout, and each follower makes one proposal per seed that collides with those writes.
 
       The modes are classic Raft, Fast Raft under the paper's rules, direct commits alone and the recommended settings. The row \
       "direct only" is the recommended settings with fast proposals suspended, so only what "recommended" gains on it is due to the fast \

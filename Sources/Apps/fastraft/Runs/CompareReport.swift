@@ -131,10 +131,11 @@ struct CompareReport {
   /// Draws a bar chart of the proposer's median latency.
   private func writeChart(_ rows: [TrackComparison]) throws {
     let width: Double = 50
-    let longest: Double = rows.flatMap(\.figures.values).compactMap(\.millisecondsAtProposer?.median).max() ?? 0
     try Output.line("median time until the proposer learns of the commit:")
     var table: [[String]] = []
     for row in rows {
+      // Each row has its own scale, because one with collisions can be hundreds of times slower than the others.
+      let longest: Double = modes.compactMap { row[$0].millisecondsAtProposer?.median }.max() ?? 0
       for mode in modes {
         let value: Double = row[mode].millisecondsAtProposer?.median ?? 0
         let bar = String(repeating: mode.barMark, count: max(1, Int((value / max(longest, 0.001) * width).rounded())))

@@ -45,9 +45,10 @@ extension Lane where Backend == Cluster {
     meter.forgetTraffic()
   }
 
-  /// Starts a client at S1 that writes back to back, and runs for two ticks.
+  /// Starts a client at S1 that writes back to back for an election timeout, and runs for two ticks. The client must stop, because under
+  /// the paper's rules it can starve a follower's proposal.
   mutating func keepLeaderBusy() {
-    isLeaderBusy = true
+    leaderBusyUntil = cluster.time + backend.settings.electionTimeoutMicroseconds
     run(ticksMax: 2) { _ in false }
     meter.forgetTraffic()
   }
@@ -73,7 +74,7 @@ extension Lane where Backend == Cluster {
   private mutating func run(ticksMax: Int = 400, isLossy: Bool = true, until isOver: (inout Self) -> Bool) {
     var ticks = 0
     while !isOver(&self) && ticks < ticksMax {
-      if isLeaderBusy { proposeAtIdleLeader() }
+      if cluster.time < leaderBusyUntil { proposeAtIdleLeader() }
       let input = backend.nextDueInput
       play(input, isLossy: isLossy)
       guard case .tick(nil) = input else { continue }

@@ -6,8 +6,8 @@ struct Lane<Backend: LaneBackend>: Sendable {
   var backend: Backend
   var meter = ProposalMeter()
   var losses: MessageLosses
-  /// Whether a client at S1 proposes another value whenever the log is committed.
-  var isLeaderBusy: Bool = false
+  /// Until this time, a client at S1 proposes another value whenever the log is committed.
+  var leaderBusyUntil: UInt64 = 0
   /// The number of messages lost so far.
   private(set) var lostCount = 0
 
