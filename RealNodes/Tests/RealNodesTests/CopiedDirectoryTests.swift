@@ -108,11 +108,11 @@ import Testing
       cluster: "fastraft#\(founders)", from: 2, to: 1, address: servers.address(of: 2), credentials: fastCredentials(of: image).text)
     let port = try NetworkAddress(servers.address(of: 1)).port
     let replies = await onThread { () -> String in
-      guard let caller = HostilePeer(port: port) else { return "" }
+      guard let caller = HostilePeer(port: port, timeoutSeconds: 30) else { return "" }
       defer { caller.hangUp() }
       caller.sendFrame(hello.encoded)
       caller.sendFrame([])
-      return String(decoding: caller.read { $0.contains("stop it".utf8) || $0.suffix(4) == [0, 0, 0, 0] }.bytes, as: UTF8.self)
+      return String(decoding: caller.read { $0.contains("stop it".utf8) }.bytes, as: UTF8.self)
     }
     try #require(replies.contains("has not answered"), "\(replies)")
     #expect(try await original.propose([2]) == 2)
