@@ -24,7 +24,7 @@ struct KeyValueStore: StateMachine {
   }
 }
 
-/// `key-value-server 1 7000 data/1` runs node 1 of a three-node cluster. It listens for peers on port 7001 and for clients on port 7101.
+/// `key-value-server 1 7000 data/1` runs node 1, with peers on port 7001 and clients on port 7101. Nodes 1 to 3 found the cluster.
 @main struct KeyValueServer {
   static func main() async throws {
     let arguments = CommandLine.arguments
@@ -32,11 +32,11 @@ struct KeyValueStore: StateMachine {
       fatalError("key-value-server ID PORT DIRECTORY [--init]")
     }
     BackgroundOutput.bootstrapLogging()
-    let address = "127.0.0.1:\(port + id.value)"
-    let config = ServerConfig(id: id, members: [1: "127.0.0.1:\(port + 1)", 2: "127.0.0.1:\(port + 2)", 3: "127.0.0.1:\(port + 3)"])
+    @Sendable func address(_ id: NodeID) -> String { "127.0.0.1:\(port + id.value)" }
+    let config = ServerConfig(id: id, members: id > 3 ? [:] : [1: address(1), 2: address(2), 3: address(3)])
     var log = try WriteAheadLog(directory: arguments[3], node: id)
-    if arguments.last == "--init" { return try log.initialize(for: config, at: address) }
-    let transport = try TCPTransport(node: id, address: address)
+    if arguments.last == "--init" { return try log.initialize(for: config, at: address(id)) }
+    let transport = try TCPTransport(node: id, address: address(id))
     let node = try ReplicatedNode(config: config, transport: transport, storage: consume log, stateMachine: KeyValueStore())
     let listener = HTTPListener(address: "127.0.0.1:\(port + 100 + id.value)") { request in
       let key = String(request.path.dropFirst())
@@ -47,6 +47,10 @@ struct KeyValueStore: StateMachine {
             return .init(status: 400, text: "expected a percent-encoded key and a UTF-8 value")
           }
           _ = try await node.propose(Array("\(key)\n".utf8) + request.body)
+          return .init(text: "ok")
+        }
+        if request.method == "POST", key.hasPrefix("?add="), let member = UInt8(key.dropFirst(5)).map({ NodeID($0) }) {
+          try await node.changeMembership([.add(member, at: address(member))])
           return .init(text: "ok")
         }
         if key == "?leader" { return .init(text: "\(await node.status.softState.leader ?? 0)") }

@@ -1,7 +1,9 @@
 import Foundation
+import Raft
+import RaftStorage
 import Testing
 
-@Suite("The key-value server of the manual, as three processes", .serialized) struct KeyValueServerTests {
+@Suite("The key-value server of the manual, as processes", .serialized) struct KeyValueServerTests {
   /// Runs a test against three processes, and prints their logs if it fails.
   private func withServers(_ body: (ServerProcesses) async throws -> Void) async throws {
     let servers = try ServerProcesses()
@@ -52,6 +54,43 @@ import Testing
       }
       #expect(states[0] == states[1] && states[1] == states[2])
       #expect(acknowledged.filter { states[0][$0.key] != $0.value }.isEmpty)
+    }
+  }
+
+  @Test("goes through lost messages, snapshots, a new member and a restart", .hangLimit) func journey() async throws {
+    try await withServers { servers in
+      try await servers.retryUntilOK(1, "early", put: "in the snapshot")
+      let leader = try #require(Int(try await servers.retryUntilOK(1, "?leader")))
+      let follower = leader % 3 + 1
+      // The sockets of a paused process accept messages, and lose them when it is killed.
+      await servers.send(SIGSTOP, to: follower)
+      try await servers.retryUntilOK(leader, "missed", put: "by the follower")
+      await servers.kill(follower)
+      try await servers.start(follower)
+      #expect(try await servers.retryUntilOK(follower, "missed") == "by the follower")
+
+      // The example has the default threshold for snapshots, which is 64 MiB of log.
+      let large = String(repeating: "x", count: 1 << 20)
+      for _ in 0..<66 { try await servers.retryUntilOK(leader, "large", put: large) }
+      for node in 1...3 { try await eventually("node \(node) takes a snapshot") { servers.log(of: node).contains("saved a snapshot") } }
+      try await servers.retryUntilOK(leader, "large", put: "in the log")
+      try await servers.start(4)
+      try await eventually("node 4 is added") { try await servers.request("POST", follower, "?add=4").status == 200 }
+      try await servers.retryUntilOK(4, "late", put: "at the new member")
+
+      for node in 1...4 { await servers.kill(node) }
+      for node in 1...4 {
+        let log = try #require(try WriteAheadLog.openReadOnly(directory: servers.data(of: node).path, node: NodeID(node)))
+        #expect(log.firstIndex() > 10, "node \(node)")
+        log.close()
+      }
+      // Without node 1, a majority needs the vote of node 4.
+      try await servers.start(2...4)
+      let expected = ["early": "in the snapshot", "missed": "by the follower", "large": "in the log", "late": "at the new member"]
+      for node in 2...4 {
+        let state = Data(try await servers.retryUntilOK(node, "").utf8)
+        #expect(try JSONDecoder().decode([String: String].self, from: state) == expected)
+      }
     }
   }
 
