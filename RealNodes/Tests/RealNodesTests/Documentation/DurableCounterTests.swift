@@ -28,7 +28,7 @@ private final class Counters {
     return config
   }
 
-  func open(_ id: NodeID) throws -> ReplicatedNode<Visits, WriteAheadLog> {
+  private func open(_ id: NodeID) throws -> ReplicatedNode<Visits, WriteAheadLog> {
     let transport = FaultyTransport(try TCPTransport(node: id, address: address(of: id)))
     for peer: NodeID in 1...4 { transport.change(linkTo: peer, .loss(percent: 5)) }
     return try openCounter(config(id), transport: transport, directory: directory(of: id))
@@ -111,7 +111,10 @@ private final class Counters {
     raw.storage.close()
     let file = URL(filePath: counters.directory(of: 1)).appending(path: "log")
     let before = try Data(contentsOf: file)
-    let error = #expect(throws: StartupError.self) { try counters.open(1) }
+    // The members match the log's, so nothing but the log's origin can be the reason to refuse it.
+    let config = ServerConfig(id: 1, members: [1: counters.address(of: 1)])
+    let transport = try TCPTransport(node: 1, address: counters.address(of: 1))
+    let error = #expect(throws: StartupError.self) { try openCounter(config, transport: transport, directory: counters.directory(of: 1)) }
     #expect(error?.description.contains("was written by a Node or RawNode") == true)
     #expect(try Data(contentsOf: file) == before)
   }
