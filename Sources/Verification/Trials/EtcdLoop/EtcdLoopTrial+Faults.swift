@@ -13,8 +13,8 @@ extension EtcdLoopTrial {
       switch dice.draw(below: 100) {
       case 0..<20: for node in nodes.indices { nodes[node].raw?.tick() }
       case 20..<28: write(at: position)
-      // A leader cannot recognize the repeats of a node that numbers nothing, or that has been added again.
-      case 28..<35: write(at: position, isUnique: isHarsh && isUpgraded(position) && !changesMembers)
+      // A leader cannot recognize the repeats of a node that numbers nothing.
+      case 28..<35: write(at: position, isUnique: isHarsh && isUpgraded(position))
       case 35..<40: nodes[position].read(record)
       case 40..<45: if changesMembers { proposeChange(at: position) }
       case 45..<48: try nodes[position].draftSnapshot()

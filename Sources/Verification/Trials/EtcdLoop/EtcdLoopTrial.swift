@@ -148,8 +148,9 @@ package struct EtcdLoopTrial {
   }
 
   mutating func write(at position: Int, isUnique: Bool = false) {
+    let id: NodeID = nodes[position].config.id
     // Otherwise there are few payloads, so that clients often propose equal ones.
-    let payloads: [[UInt8]] = (0...dice.draw(below: 2)).map { _ in isUnique ? record.uniquePayload() : [UInt8(dice.draw(below: 3))] }
+    let payloads: [[UInt8]] = (0...dice.draw(below: 2)).map { _ in isUnique ? record.uniquePayload(of: id) : [UInt8(dice.draw(below: 3))] }
     guard let receipts: [ProposalReceipt] = try? nodes[position].raw?.propose(batch: payloads) else { return }
     for (payload, receipt) in zip(payloads, receipts) { nodes[position].clients.noteWrite(payload, receipt, record) }
   }

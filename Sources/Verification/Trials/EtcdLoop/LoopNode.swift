@@ -168,7 +168,9 @@ extension LoopNode {
     try record.noteApplied(entry, by: config.id)
     machine.index = entry.index
     guard let change: AnyConfChange = try entry.confChange() else { return }
+    let former: ConfState = machine.confState
     if change.asV2.context == Self.rejection { raw?.rejectConfChange() } else { try apply(change) }
+    record.noteChange(from: former, to: machine.confState)
     // A founder knows all the founders before it applies the entries that name them.
     if entry.term > 1 { try record.noteMembers(machine.confState, at: entry.index, of: config.id) }
   }

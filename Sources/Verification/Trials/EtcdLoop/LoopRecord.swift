@@ -23,6 +23,8 @@ struct LoopRecord {
   }
 
   private var uniqueCount: Int = 0
+  /// The proposer of each payload whose repeats a leader must recognize.
+  private var proposers: [[UInt8]: NodeID] = [:]
   private var uniqueIndexes: [Appended: LogIndex] = [:]
   private var entries: [LogIndex: Applied] = [:]
   private var memberships: [LogIndex: ConfState] = [:]
@@ -32,9 +34,16 @@ struct LoopRecord {
   private(set) var completed: LogIndex = 0
 
   /// Returns a payload that is proposed only once. All others have one byte.
-  mutating func uniquePayload() -> [UInt8] {
+  mutating func uniquePayload(of proposer: NodeID) -> [UInt8] {
     uniqueCount += 1
-    return Array("#\(uniqueCount)".utf8)
+    let payload = Array("#\(uniqueCount)".utf8)
+    proposers[payload] = proposer
+    return payload
+  }
+
+  /// Allows repeats of what an added node has proposed so far. A leader forgets those, because a new node may have a former one's ID.
+  mutating func noteChange(from former: ConfState, to members: ConfState) {
+    proposers = proposers.filter { former.names($0.value) || !members.names($0.value) }
   }
 
   mutating func noteApplied(_ entry: Entry, by node: NodeID) throws(LoopFailure) {
@@ -50,7 +59,7 @@ struct LoopRecord {
   }
 
   private mutating func requireFirstCopy(_ entry: Entry) throws(LoopFailure) {
-    guard entry.kind == .normal, entry.data.count > 1 else { return }
+    guard entry.kind == .normal, proposers[entry.data] != nil else { return }
     let appended = Appended(data: entry.data, term: entry.term, node: entry.content.node, incarnation: entry.content.incarnation)
     guard let first: LogIndex = uniqueIndexes.updateValue(entry.index, forKey: appended) else { return }
     throw LoopFailure("one leader has appended one proposal twice, at indexes \(first) and \(entry.index)")
