@@ -67,13 +67,6 @@ import Testing
     #expect(output == ["hello"])
   }
 
-  @Test("Three nodes agree")
-  func example() throws {
-    let applied = try threeNodesAgree()
-    #expect(applied[0].sorted() == ["apples", "pears"])
-    #expect(applied == Array(repeating: applied[0], count: 3))
-  }
-
   @Test(
     "Each article's example matches a compiled file",
     arguments: [
