@@ -170,6 +170,19 @@ import Testing
     #expect(pond[1].voters == [1, 2, 3])
   }
 
+  @Test("One founder that stored them all is enough", arguments: 0...2) func mostlyTornBootstrap(storedCount: Int) throws {
+    let pond = try Pond(fast: false, elects: false)
+    for peer in pond.peers {
+      var storage = MemoryStorage()
+      let entries = pond[peer.id].node.ready().entries
+      try storage.append(peer.id == 3 ? entries : Array(entries.prefix(storedCount)))
+      try pond.start(peer.id, storage)
+    }
+    try pond.run(40)
+    #expect(pond[3].leads)
+    #expect(pond.all.map(\.voters) == Array(repeating: [1, 2, 3], count: 3))
+  }
+
   @Test("The first Ready delivers nothing that a crash could take back, and the node can campaign after it", arguments: [false, true])
   func firstReady(fast: Bool) throws {
     let pond = try Pond(fast: fast, elects: false)
