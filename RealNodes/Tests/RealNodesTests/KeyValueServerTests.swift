@@ -72,7 +72,11 @@ import Testing
       // The example has the default threshold for snapshots, which is 64 MiB of log.
       let large = String(repeating: "x", count: 1 << 20)
       for _ in 0..<66 { try await servers.retryUntilOK(leader, "large", put: large) }
-      for node in 1...3 { try await eventually("node \(node) takes a snapshot") { servers.log(of: node).contains("saved a snapshot") } }
+      for node in 1...3 {
+        try await eventually("node \(node) has a snapshot") {
+          servers.log(of: node).contains(#/saved a snapshot|installed the leader's snapshot/#)
+        }
+      }
       try await servers.retryUntilOK(leader, "large", put: "in the log")
       try await servers.start(4)
       try await eventually("node 4 is added") { try await servers.request("POST", follower, "?add=4").status == 200 }
