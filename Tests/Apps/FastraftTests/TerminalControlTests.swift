@@ -30,6 +30,27 @@ struct TerminalControlTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
+  /// Runs a program on a terminal of its own, and passes on all of its output but the queries.
+  private let withoutQueries = #"""
+    import os, pty, re, sys
+    def read(terminal): return re.sub(rb"\x1b\]11;\?\x1b\\|\x1b\[c", b"", os.read(terminal, 65536))
+    pty.spawn(["sh", "-c", 'stty rows 36 cols 120; exec "$@"', "sh"] + sys.argv[1:], read)
+    """#
+
+  @Test("Esc cancels a search on a terminal that answers no queries")
+  func silentTerminal() throws {
+    let terminal = try TerminalHarness(width: 120, height: 36)
+    let script = terminal.file("silent.py")
+    try withoutQueries.write(to: script, atomically: true, encoding: .utf8)
+    try terminal.start("python3", script.path, Fastraft.path, "--nodes", "9")
+    try terminal.wait(for: " event ")
+    try terminal.send(":find violation")
+    try terminal.press("Enter")
+    try terminal.wait(for: "Esc cancel")
+    try terminal.press("Escape")
+    try terminal.wait(for: "Cancelled the search")
+  }
+
   @Test("Mouse events arrive when the mouse is enabled")
   func mouse() throws {
     let terminal = try TerminalHarness(width: 180, height: 24)
