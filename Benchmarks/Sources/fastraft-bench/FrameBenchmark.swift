@@ -13,11 +13,10 @@ struct FrameBenchmark: ParsableCommand {
     commandName: "frame",
     abstract: "Measure the time from a key press to the painted frame, and the bytes written. Fails if a limit is exceeded.",
     discussion: """
-      Plays key scripts at three terminal sizes, on five nodes with 1,000 entries and on nine nodes with 10,000. Times are CPU times, so a \
-      busy machine barely affects them. The limits: a key is painted within 16 ms at p99, and within 5 ms at 120x36 with five nodes. A jump \
-      may take another 50 ms to replay the journal. Animation uses at most 5% of a core. No frame of the large cluster takes three times \
-      as long as one of the small cluster. A step at 120x36 writes at most 2,000 bytes at the median and 5,000 at p99, \
-      when the board's waves move left.
+      Plays key scripts at three terminal sizes, on five nodes with 1,000 entries and on nine nodes with 10,000 and 300 branches. \
+      Times are CPU times. The limits: a key is painted within 16 ms at p99, and within 5 ms at 120x36 with five nodes. A jump may take \
+      another 50 ms to replay the journal. Animation uses at most 5% of a core. No frame of the large cluster takes three times as long as \
+      one of the small cluster. A step at 120x36 writes at most 2,000 bytes at the median and 5,000 at p99, when the board's waves move left.
       """)
 
   @Option(name: .long, help: "Measure a single cluster with this many log entries, instead of the two default clusters.")
@@ -30,6 +29,8 @@ struct FrameBenchmark: ParsableCommand {
   var rounds = 20
 
   private static let sizes = [Size(width: 80, height: 24), Size(width: 120, height: 36), Size(width: 200, height: 60)]
+  private static let longRunEventCount: Int = 100_000
+  private static let longRunBranchCount: Int = 300
   private static let millisecondsMax = 16.0
   private static let motionPercentMax = 5.0
   private static let bytesMax = (median: 2000.0, p99: 5000.0)
@@ -101,6 +102,7 @@ struct FrameBenchmark: ParsableCommand {
       }
       try run.perform(line: "settle")
     }
+    if run.eventCount >= Self.longRunEventCount { run.addBranches(Self.longRunBranchCount) }
     return run
   }
 

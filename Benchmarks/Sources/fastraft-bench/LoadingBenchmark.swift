@@ -57,11 +57,7 @@ struct LoadingBenchmark: ParsableCommand {
   private func measureCopies() -> Bool {
     var run = Start(newCluster: ClusterSettings()).run
     _ = try? run.perform(line: "play 100000")
-    for _ in 0..<300 {
-      run.seek(to: run.cursor - 2)
-      run.fork()
-      for _ in 0..<3 { run.stepForward() }
-    }
+    run.addBranches(300)
     var screen = ClusterScreen(run: run)
     screen.handle(.character("."))
     let first = Self.bestMilliseconds {
