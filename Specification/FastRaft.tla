@@ -361,11 +361,18 @@ MayCount(n, k) ==
   /\ k <= Min(sent[term[n]].released, Last(n)) /\ log[n][k].term = term[n]
   /\ (\A i \in applied[n] + 1..k : ~IsChange(log[n][i].value)) \/ Without("countsWithLaggingConfiguration")
 
-\* E6.3. Acknowledgements commit as in R6, and votes as in R5. The two are never added together.
+\* E6.5. A proposer need not store its proposal, since Insert is optional. Its own acknowledgement counts as its vote, once.
+HasDirectVotes(n, k) ==
+  LET voted == VotersFor(n, k, log[n][k].value)
+      own == {n} \cap Acknowledgers(n, k) \cap voters[n]
+  IN \/ FastQuorum(voted \cup own, voters[n])
+     \/ Without("proposerCountedTwice") /\ own # {} /\ n \in voted /\ \E v \in voters[n] : FastQuorum(voted \cup {v}, voters[n])
+
+\* E6.3. Acknowledgements commit as in R6, and votes as in R5. Otherwise the two are never added together.
 HasDirectQuorum(n, k) ==
   \/ MayCount(n, k) /\ ClassicQuorum(Acknowledgers(n, k), voters[n])
   \/ /\ k = fast[n] + 1 \/ Without("directCommitOutOfOrder")
-     /\ \/ MayCount(n, k) /\ FastQuorum(VotersFor(n, k, log[n][k].value), voters[n])
+     /\ \/ MayCount(n, k) /\ HasDirectVotes(n, k)
         \/ Without("votesCommitWithoutEntry") /\ \E value \in Proposal(k) : FastQuorum(VotersFor(n, k, value), voters[n])
 
 \* E6.3. A follower commits index k without the leader. Only its fast commit index advances (R15).
@@ -484,7 +491,7 @@ Install(n, l) ==
 Restart(n) ==
   LET stored == IF Without("M22") \/ Without("M22b-stored") THEN fast[n] ELSE commit[n] IN
   /\ "restart" \in Event
-  /\ slots' = [slots EXCEPT ![n] = IF Without("M10") THEN NoSlots ELSE @]
+  /\ slots' = [slots EXCEPT ![n] = IF Without("M10") \/ (Without("ownSlotUnwritten") /\ n \in Direct) THEN NoSlots ELSE @]
   /\ role' = [role EXCEPT ![n] = Follower]
   /\ UNCHANGED <<term, vote, log, compacted>>
   /\ Age({n})

@@ -81,6 +81,12 @@ Schedule ==
          <<"answer", c, b>>>>
     [] Prefix = "three votes" -> <<
          <<"insert", b, 2, x2>>, <<"insert", c, 2, x2>>, <<"insert", d, 2, x2>>, <<"campaign", d>>, <<"answer", c, d>>>>
+    [] Prefix = "two votes" -> <<<<"insert", b, 2, x2>>, <<"insert", c, 2, x2>>, <<"decide", a, x2>>>>
+    [] Prefix = "own vote" -> <<
+         <<"insert", b, 2, x2>>, <<"insert", c, 2, x2>>, <<"decide", a, x2>>, <<"accept", b, 1, 2>>, <<"campaign", e>>>>
+    [] Prefix = "own acknowledgement" -> <<
+         <<"insert", b, 2, y2>>, <<"insert", c, 2, x2>>, <<"insert", d, 2, x2>>, <<"insert", e, 2, y2>>, <<"decide", a, x2>>,
+         <<"accept", b, 1, 2>>, <<"campaign", e>>>>
     [] Prefix = "second index" -> <<
          <<"insert", b, 3, x3>>, <<"insert", c, 3, x3>>, <<"insert", d, 3, x3>>, <<"decide", a, x2>>, <<"decide", a, x3>>, <<"campaign", e>>,
          <<"answer", c, e>>, <<"answer", d, e>>>>

@@ -78,8 +78,7 @@ Blank(disk) == disk @@ [
   announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
   proposed |-> {},                 \* <<term, index, value>> for each fast proposal received, with the receiver's term (E5).
   movable |-> {},                  \* The same, with the term that the proposal names (E10.3).
-  supporters |-> {},               \* The servers whose latest response to this leader allowed moves (E10.2).
-  presumed |-> {},                 \* The servers that the last offer covered, and that have not answered since (E10.2).
+  objectors |-> {},                \* The servers whose latest response to this leader did not allow moves (E10.2).
   refused |-> {},                  \* The content IDs that the server has refused to move (E10.6).
   evidence |-> {},                 \* The copies received, and the appends that carried a release (E6).
   commits |-> {},                  \* <<term, index>> for each classic commit that the server ever made as a leader (E8).
@@ -218,15 +217,9 @@ IsMerged ==
 Receive ==
   LET counts == m.term = me.term /\ ~m.reject
       isResponse == Leads /\ m.term = me.term /\ m.type \in {"MsgAppResp", "MsgHeartbeatResp"}
-      isFromLeader == m.term >= me.term /\ m.type \in {"MsgApp", "MsgHeartbeat"}
       allowsMoves == "moves" \in DOMAIN m
-      supporters == CASE isResponse -> IF allowsMoves THEN me.supporters \cup {m.from} ELSE me.supporters \ {m.from}
-                      [] isFromLeader -> {}
-                      [] OTHER -> me.supporters
-      presumed == CASE isResponse -> me.presumed \ {m.from}
-                    [] isFromLeader -> IF allowsMoves THEN Server ELSE {}
-                    [] OTHER -> me.presumed
-      s == [me EXCEPT !.got = m, !.supporters = supporters, !.presumed = presumed,
+      objectors == IF ~isResponse THEN me.objectors ELSE IF allowsMoves THEN me.objectors \ {m.from} ELSE me.objectors \cup {m.from}
+      s == [me EXCEPT !.got = m, !.objectors = objectors,
                       !.announced = IF "acceptsVotesByID" \in DOMAIN m THEN @ \cup {<<m.from, m.term>>} ELSE @]
   IN /\ Demand(m.to = n /\ (m \in network \/ IsMerged),
                "R11, R18: a message arrives only after it was sent, and after the write that it waits for")
@@ -279,7 +272,7 @@ BecomeLeader ==
      /\ Demand(Q \subseteq Voters /\ Quorum(Q), "R1: a classic quorum elects, in each half of a joint configuration")
      /\ Demand(HasFastPath /\ n \in Voters => n \in Q, "R10: the candidate is among those who report")
      /\ Demand(me.term \notin DOMAIN led, "a term has one leader")
-     /\ Becomes([me EXCEPT !.votes = {}, !.supporters = {}, !.presumed = @ \cup me.supporters, !.barrier = 0, !.role = F!Leader @@ [
+     /\ Becomes([me EXCEPT !.votes = {}, !.objectors = {}, !.barrier = 0, !.role = F!Leader @@ [
           grants |-> grants, noop |-> 0, reads |-> <<>>, answered |-> 0, confirmed |-> [s \in Server |-> 0],
           leased |-> <<>>,         \* The indexes of the unanswered reads that need no quorum.
           releasable |-> {},       \* The indexes that were appended while the fast track was open (E6.1).
@@ -312,8 +305,7 @@ Recover ==
   /\ Appends(me)
 
 MayMove(value) ==
-  /\ Demand(Voters \ {n} \subseteq me.supporters \cup me.presumed, "E10.2: a leader moves a proposal only while every member allows it")
-  /\ Demand(\A V \in Range(me.conf) : F!FastQuorum(me.supporters \cup {n}, V), "E10.2: a leader moves a proposal only once a fast quorum has answered")
+  /\ Demand(Voters \cap me.objectors = {}, "E10.2: a leader moves no proposal after a voter has answered without the setting")
   /\ Demand(\E p \in me.movable : p[1] = me.term /\ p[3] = Original(value) /\ p[2] <= Last,
             "E10.4: a leader moves only a proposal that names its term, and whose index it has filled")
   /\ Demand(\A k \in 1..Last : Original(me.log[k].value) # Original(value), "E10.4: a leader moves only a proposal that is not in its log")
@@ -441,7 +433,7 @@ CommitDirectly ==
       releases == {p \in Received("MsgApp") : k <= F!Min(p.released, EndOf(p)) /\ WasAccepted(p)}
       acknowledgers == {p.from : p \in {q \in Received("MsgAppResp") : q.index >= k}}
       IsForEntry(p) == \E x \in Range(p.entries) : x.index = k /\ Names(x.value, me.log[k].value)
-      holders == {p.from : p \in {q \in Received("MsgFastVote") : IsForEntry(q)}} \cup (acknowledgers \cap {p.from : p \in releases})
+      holders == {p.from : p \in {q \in Received("MsgFastVote") : IsForEntry(q)}} \cup (acknowledgers \cap ({n} \cup {p.from : p \in releases}))
   IN /\ Demand(k > me.fast /\ Has(k, me.term), "E6.3: a follower commits only an entry that it has from the leader of its term")
      /\ Demand(releases # {}, "E6.1: a follower commits only an index that an accepted append has released")
      /\ Demand(~HasPendingChange(k), "E6.3: a follower counts only after applying all earlier membership changes")

@@ -149,7 +149,7 @@ package struct LogCell: Hashable, Sendable {
   package var isKnown: Bool = true
   /// Which of the colours for values on the fast track the value has.
   package var colourNumber: Int = 0
-  /// Whether the entry is on disk. False while its write is waiting for a slow disk.
+  /// Whether the entry is on disk. False while its write is waiting for a slow disk, and for a proposal that its proposer does not store.
   package var isDurable: Bool = true
   /// The event in which the node learned of the commit, if that is recent. Otherwise 0.
   package var committedIn: Int = 0

@@ -35,7 +35,7 @@ struct DirectTallyBuilder {
       if arriving.contains(where: { $0.sender == voter }) { return .inFlight }
       return cluster.isUnreachable(voter, from: id) ? .unreachable : .missing
     }
-    if track == .fast && possibleVoteCount(at: wait.index, marks) < count.incoming.needed { return nil }
+    if track == .fast && possibleVoteCount(of: wait, marks) < count.incoming.needed { return nil }
     var tally = emptyTally(at: wait.index, of: id, track, count)
     var option = VoteTally.Option(label: values.label(Explainer(cluster).value(of: entry).displayText), marks: marks)
     if track == .fast { option.colourNumber = values.colours.number(of: entry.content) }
@@ -53,11 +53,12 @@ struct DirectTallyBuilder {
     return tally
   }
 
-  /// A follower copies its vote only when it fills the index. The leader's ack comes with its choice.
-  private func possibleVoteCount(at index: LogIndex, _ marks: [NodeID: VoteTally.Mark]) -> Int {
+  /// A follower copies its vote only when it fills the index. The leader's ack comes with its choice, and the proposer's with the append.
+  private func possibleVoteCount(of wait: DirectWait, _ marks: [NodeID: VoteTally.Mark]) -> Int {
     marks.count { voter, mark in
       guard mark == .missing, let node = cluster.node(voter) else { return mark != .unreachable }
-      return node.entry(at: index) == nil || node.isWriting || node.raft?.role == .leader
+      let votesByAck: Bool = node.raft?.role == .leader || voter == wait.proposer.id && wait.proposer.votesByOwnAcknowledgement
+      return node.entry(at: wait.index) == nil || node.isWriting || votesByAck
     }
   }
 

@@ -94,7 +94,9 @@ struct LogViewBuilder {
     cell.value = held.text
     cell.term = held.isSelfApproved ? nil : entry.term
     cell.colourNumber = held.isSelfApproved ? values.colours.number(of: entry.content) : 0
-    cell.isDurable = !node.waitingWrites.contains { $0.storageWrite.contains(entry, isSelfApproved: held.isSelfApproved) }
+    let isWaiting: Bool = node.waitingWrites.contains { $0.storageWrite.contains(entry, isSelfApproved: held.isSelfApproved) }
+    let isUnstored: Bool = held.isSelfApproved && entry.content.node == node.id && node.entry(at: entry.index) == nil
+    cell.isDurable = !isWaiting && !isUnstored
     return cell
   }
 

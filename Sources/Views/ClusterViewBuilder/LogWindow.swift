@@ -46,7 +46,8 @@ package struct LogWindow {
     let first = max(node.firstLogIndex, shown.lowerBound)
     let logged = node.logEntries(from: first, through: shown.upperBound)
     let end = first + LogIndex(logged.count)
-    let slots = node.slotEntries.filter { $0.index >= end && $0.index <= shown.upperBound }
+    // A proposer shows its value although it stores no slot for it.
+    let slots = (node.slotEntries + node.unstoredEntries).filter { $0.index >= end && $0.index <= shown.upperBound }
     selfApproved += slots
     var row = [Held?](repeating: nil, count: previous.count)
     for entry in logged + slots {

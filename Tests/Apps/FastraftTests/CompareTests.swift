@@ -79,8 +79,8 @@ import Testing
       #expect(result.status == 0 && Set(rows.map { $0["down"] as? Int }) == [0, 1, 2])
       return try rows.map { try #require(($0["recommended"] as? [String: Any])?["worst"] as? Double) }
     }
-    #expect(try worstRatios(sync: "0").allSatisfy { $0 < 1 })
-    #expect(try worstRatios(sync: "2").contains { $0 > 1 })
+    #expect(try worstRatios(sync: "0").allSatisfy { $0 < 0.8 })
+    #expect(try worstRatios(sync: "2").allSatisfy { $0 > 0.8 })
   }
 
   @Test(

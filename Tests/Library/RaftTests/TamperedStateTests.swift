@@ -36,15 +36,12 @@ import Testing
 
   @Test("R4: the leader's vote tallies") func votes() throws {
     let counted = try #require(voting()[.a].replica.leadership).fast.possibleEntries
-    let tally = try #require(counted.tallies.first)
-    func violation(to tallies: PossibleEntries.Tally...) throws -> String? {
-      self.violation(try tampered(counted, "counted.storage", tallies).checkInvariants)
-    }
+    let run = try #require(counted.runs.first)
+    func violation(to runs: VoteRun...) throws -> String? { self.violation(try tampered(counted, "runs.storage", runs).checkInvariants) }
     let value = ScriptedCluster.entry("2x").content
-    #expect(try violation(to: tally) == nil)
-    #expect(try violation(to: tampered(tally, "index", LogIndex(3)), tally) == "the votes at index 2 come after those at a higher index")
-    #expect(try violation(to: tampered(tally, "values", ValueList())) == "node 2 votes at index 2 for \(value), which is not known there")
-    #expect(try violation(to: tampered(tally, "votes", VoteList())) == "no node votes at index 2 for \(value)")
+    #expect(try violation(to: run) == nil)
+    #expect(try violation(to: run, run) == "the votes at index 2 come after those at a higher index")
+    #expect(try violation(to: tampered(run, "votes", VoteList())) == "no node votes at index 2 for \(value)")
   }
 
   @Test func roles() throws {

@@ -32,7 +32,8 @@ import Testing
     "eagerLeaderCountsAnyVote", "decidesWithoutPayload", "rejectionOverstatesCommit", "compactedRejectionMovesProposal",
     "expiredProposalHandedOver", "staleSlotOverwritten", "leaderAppendAcknowledges", "votesCountAsAcknowledgements",
     "directCommitOutOfOrder", "votesCommitWithoutEntry", "releasesWhileClosed", "countsWithLaggingConfiguration", "readsIgnoreRelease",
-    "movedEntryRecovered", "movedTwice", "laterLeaderMoves", "handoverFollowsLostIndex", "handoverFollowsNewTerm",
+    "movedEntryRecovered", "movedTwice", "laterLeaderMoves", "handoverFollowsLostIndex", "handoverFollowsNewTerm", "ownSlotUnwritten",
+    "proposerCountedTwice",
   ]
 
   @Test("All but one of the fast track's unsafe mutants have a search that catches them")

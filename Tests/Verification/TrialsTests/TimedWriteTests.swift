@@ -29,8 +29,8 @@ import Trials
     WaitRatios(writes.waits(mode), classic: writes.waits(.classic))
   }
 
-  private func loneWrite(latency: UInt64 = 10_000) -> TimedWrites {
-    var network = ClusterSettings(nodeCount: 5)
+  private func loneWrite(latency: UInt64 = 10_000, nodeCount: Int = 5) -> TimedWrites {
+    var network = ClusterSettings(nodeCount: nodeCount)
     network.latencyMicroseconds = latency
     var writes = TimedWrites(network: network, seed: 1, load: 0.001)
     writes.count = 1
@@ -65,8 +65,6 @@ import Trials
     "Nor does one among membership changes, transfers and crashes, unless the README excludes it",
     arguments: DisturbedWrites.Action.allCases)
   func disturbed(action: DisturbedWrites.Action) {
-    let addsMember = [.addVoter, .addLearner, .replaceFollower].contains(action)
-    var slowerCount = 0
     // Seed 2 has a write that loses its index while a member is being added.
     for seed in Seeds.chosen(usual: 40, sample: [1, 2]) {
       let fast = DisturbedWrites(seed: seed, action: action, isFast: true)
@@ -75,12 +73,10 @@ import Trials
       for (own, other) in zip(fast.writes, classic.writes) {
         // Classic Raft drops a write that finds no leader.
         guard let deadline = other.end, own.end ?? .max > deadline else { continue }
-        let isExcluded = (addsMember || action == .transfer) && fast.period.overlaps(other.start...deadline)
+        let isExcluded = action == .transfer && fast.period.overlaps(other.start...deadline)
         #expect(isExcluded && own.end != nil, "seed \(seed), write at \(own.start)")
-        slowerCount += 1
       }
     }
-    #expect(!addsMember || slowerCount > 0)
   }
 
   @Test("A lone write takes two of classic Raft's four delays while a fast quorum is up", arguments: [(0, 2), (1, 2), (2, 3)])
@@ -90,14 +86,15 @@ import Trials
     #expect(writes.waits(.recommended()) == [delayCount * 10_000] && writes.waits(.classic) == [40_000])
   }
 
-  @Test("A fast proposal waits for two syncs of its own disk, and a forwarded one for one") func syncs() {
+  @Test("A write waits for one sync of its proposer's disk, except on the fast track of three nodes", arguments: [3, 4, 5, 7])
+  func syncs(nodeCount: Int) {
     let delay: UInt64 = 250
     let sync: UInt64 = 2_000
-    var writes = loneWrite(latency: delay)
+    var writes = loneWrite(latency: delay, nodeCount: nodeCount)
     writes.syncMicroseconds = sync
     #expect(writes.waits(.classic) == [4 * delay + sync])
-    #expect(writes.waits(.recommended()) == [2 * sync])
-    #expect(writes.waits(.suspended) == [3 * delay + sync])
+    #expect(writes.waits(.recommended()) == [nodeCount == 3 ? 2 * sync : 2 * delay + sync])
+    #expect(writes.waits(.suspended) == [(nodeCount == 3 ? 2 : 3) * delay + sync])
   }
 
   @Test("With 10% loss, no more writes go missing than without moves") func loss() {
@@ -139,6 +136,27 @@ import Trials
     """
 
   private static let largeValue = String(repeating: "v", count: 64)
+
+  /// Shrunk from the soak's seed 12005179. S5 cannot hear the leader, so it is a silent member, and would never get a refusal of its move.
+  @Test("A write of a node that cannot hear the leader commits beside a silent member", arguments: [Release.release11, .current])
+  func silentProposer(release: Release) throws {
+    let text = """
+      cluster nodes=5 recommended jitter=0 rules=\(release.name)
+      campaign 1
+      settle
+      cut 1>5
+      remove 5
+      settle
+      learner 5
+      settle
+      propose 5 x
+      settle
+      expect committed any x at 1
+      """
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "silent"), file: "silent")
+    let isCommitted = if case .passed = runner.runToEnd() { true } else { false }
+    #expect(isCommitted == (release == .current))
+  }
 
   @Test("The write meets classic Raft's deadline only with avoid-delays", arguments: [collisionAfterTransfer, largeValueAfterNoop])
   func deadline(text: String) throws {

@@ -13,7 +13,7 @@ import Testing
   }
 
   @Test(arguments: [3, 5, 7]) func votesThatOnlyAProposerCountedAreNotMissing(seed: Int) throws {
-    let run = try Run("nodes=5 seed=\(seed) recommended", "contend 2 x 3 y; deliver all; crash 1; wait 100ms")
+    let run = try Run("nodes=5 seed=\(seed) recommended rules=0.11", "contend 2 x 3 y; deliver all; crash 1; wait 100ms")
     let reasons = run.results(0..<2).flatMap(\.reasons)
     #expect(reasons.contains { $0.contains("a collision split the votes") }, "\(reasons)")
     #expect(!reasons.contains { $0.contains("no vote came") }, "\(reasons)")

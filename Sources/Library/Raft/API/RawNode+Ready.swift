@@ -117,14 +117,15 @@ extension RawNode {
 
   /// Moves the outgoing messages into `ready`. Messages that must wait for its storage write are placed last.
   private mutating func takeMessages(into ready: inout Ready, writesNewTerm: Bool) {
-    replica.noteMessageCount()
+    replica.queueRoom.count = replica.messages.count
+    replica.queueRoom.countAfterAppend = replica.messagesAfterAppend.count
     if replica.config.rules.mergesMessages {
       let merger: MessageMerger = MessageMerger(
         sizeMax: replica.config.sizePerMessageMax, ignoresTerms: replica.broken.contains(.mergesAcrossTerms))
       merger.merge(&replica.messages)
       merger.merge(&replica.messagesAfterAppend)
     }
-    if replica.role == .leader { replica.addPlacementsToAppends() }
+    if replica.role == .leader && !replica.messages.isEmpty { replica.addPlacementsToAppends() }
     swap(&ready.messages, &replica.messages)
     if isAsync {
       addStorageMessages(to: &ready, writesNewTerm: writesNewTerm)
@@ -133,6 +134,7 @@ extension RawNode {
     }
     precondition(stepsOnAdvance.isEmpty, "two readies were taken without advance() between them")
     takeMessagesAfterAppend(into: &ready)
+    replica.queueRoom.keep(ready.messages)
     if ready.snapshot != nil {
       stepsOnAdvance.messages.append(appendResponse(snapshot: ready.snapshot))
     } else if hasUnstableState || writesNewTerm && awaitsDurableTerm {

@@ -5,6 +5,7 @@ extension MoveLeadership: StateEncodable {
     encoder.encode(waiting)
     encoder.encode(unordered: memories.flatMap { $0.contents.elements })
     if !presumedSupporters.isEmpty { encoder.encode(byName: encoder.known(presumedSupporters.ids) { $0 }) }
+    if !objectors.isEmpty { encoder.encode(byName: encoder.known(objectors.ids) { $0 }) }
   }
 }
 

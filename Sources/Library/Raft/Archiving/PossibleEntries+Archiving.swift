@@ -1,13 +1,13 @@
 extension PossibleEntries: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
-    encoder.encode(counted)
+    encoder.encode(tallies)
   }
 }
 
 extension PossibleEntries.Tally: StateEncodable {
   package func encode(into encoder: inout StateEncoder) {
     encoder.encode(index)
-    encoder.encode(unordered: encoder.known(Array(votes)) { $0.voter })
+    encoder.encode(unordered: encoder.known(votes) { $0.voter })
     encoder.encode(unordered: values)
     if age > 0 && !encoder.omits(.clocks) { encoder.encode(age) }
   }
@@ -22,19 +22,19 @@ extension PossibleEntries.Vote: StateEncodable {
 
 extension PossibleEntries: StateArchivable {
   package mutating func serialize(with archive: inout some StateArchive) {
-    archive.serialize(&counted, blank: Tally(index: 0))
+    var archived: [Tally] = tallies
+    archive.serialize(&archived, blank: Tally(index: 0))
+    guard archive.isReading else { return }
+    runs = FrontTrimmedArray(archived.compactMap { VoteRun($0) })
+    if runs.count < archived.count { archive.refuse("a tally has a vote for a value that is not known there") }
   }
 }
 
 extension PossibleEntries.Tally: StateArchivable {
   package mutating func serialize(with archive: inout some StateArchive) {
     archive.serialize(counter: &index)
-    var archivedVotes = Array(votes)
-    var archivedValues = Array(values)
-    archive.serialize(&archivedVotes, blank: PossibleEntries.Vote(voter: noNode, content: .none))
-    archive.serialize(&archivedValues)
-    votes = VoteList(archivedVotes)
-    values = ValueList(archivedValues)
+    archive.serialize(&votes, blank: PossibleEntries.Vote(voter: noNode, content: .none))
+    archive.serialize(&values)
   }
 }
 
@@ -48,6 +48,9 @@ extension PossibleEntries.Vote: StateArchivable {
 extension PossibleEntries {
   /// Archives how long each index has been undecided. Only recordings with `ProtocolRules.commitsDirectly` have that.
   mutating func serializeAges(through archive: inout some StateArchive) {
-    for position in counted.indices { archive.serialize(natural: &counted[position].age) }
+    // Runs that have just been read are one index long.
+    for run in runs.indices {
+      for _ in runs[run].first...runs[run].last { archive.serialize(natural: &runs[run].age) }
+    }
   }
 }

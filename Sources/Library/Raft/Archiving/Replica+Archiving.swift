@@ -105,9 +105,12 @@ extension Replica: StateArchivable {
   private mutating func serializeMoves(through archive: inout some StateArchive) {
     proposer.serializeMoves(through: &archive)
     withLeadership { archive.serialize(&$1.moves) }
-    guard config.rules.avoidsDelays else { return }
-    archive.serialize(&proposer.wasMoveOffered)
-    withLeadership { archive.serialize(&$1.moves.presumedSupporters) }
+    if !config.rules.legacy.offersMovesOnlyToAll {
+      withLeadership { archive.serialize(&$1.moves.objectors) }
+    } else if config.rules.avoidsDelays {
+      archive.serialize(&proposer.wasMoveOffered)
+      withLeadership { archive.serialize(&$1.moves.presumedSupporters) }
+    }
   }
 
   /// Archives the replication state that exists only with `ProtocolRules.avoidsDelays`.

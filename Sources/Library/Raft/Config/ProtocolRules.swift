@@ -16,7 +16,7 @@ package struct ProtocolRules: Hashable, Sendable {
   /// Whether the appends, acknowledgements, fast proposals and fast votes in one `Ready` become one message per peer and kind.
   package var mergesMessages: Bool = false
   /// Whether a leader sends new entries at once even if they need several appends, and resends entries only as fast as they are
-  /// acknowledged. With ``movesLosers``, this adds rules E10.2 and E10.3.
+  /// acknowledged. With ``movesLosers``, a follower also waits for the offer of moves before it proposes fast (rule E10.3).
   package var avoidsDelays: Bool = false
   /// Rules T1 to T5: the leader answers reads under a timed lease, whatever `Config.readOnlyOption` says.
   package var usesTimedLeases: Bool = false

@@ -12,6 +12,13 @@ extension Replica {
     halt("content ID \(known.content) is used for two payloads, at \(place)")
   }
 
+  /// Halts the node if a vote has the content ID of the entry that the node holds at its index, but a different payload.
+  mutating func requireSamePayloads(asHeld votes: ArraySlice<Entry>) {
+    for vote in votes {
+      if let held: Entry = heldEntry(at: vote.index) { requireSamePayload(held, vote) }
+    }
+  }
+
   /// Halts the node if an entry from the leader has the same content ID as the one in the log or slot at its index, but a different
   /// payload.
   mutating func requireSamePayloads(_ entries: [Entry]) throws(RaftError) {

@@ -64,3 +64,18 @@ extension Legacy {
   @inline(__always)
   var mergesOnlyInReady: Bool { release <= .release10 }
 }
+
+/// Up to release 0.11.
+extension Legacy {
+  /// A proposer stores each of its fast proposals, and its own acknowledgement is never its vote (rule E6.5).
+  @inline(__always)
+  var writesOwnProposalsTwice: Bool { release <= .release11 }
+
+  /// A slot is written although the same write removes it again.
+  @inline(__always)
+  var writesCoveredSlots: Bool { release <= .release11 }
+
+  /// A leader offers moves only while every member supports them, so a silent member ends the offer (rule E10.2).
+  @inline(__always)
+  var offersMovesOnlyToAll: Bool { release <= .release11 }
+}

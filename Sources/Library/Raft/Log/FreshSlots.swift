@@ -20,6 +20,13 @@ package struct FreshSlots: Hashable, Sendable {
 
   func contains(_ index: LogIndex) -> Bool { marks.position(at: index) != nil }
 
+  /// The last of the consecutive fresh indexes that begin at `first`.
+  func endOfRun(from first: LogIndex) -> LogIndex {
+    var last: LogIndex = first
+    while contains(last + 1) { last += 1 }
+    return last
+  }
+
   /// Returns the fresh indexes in `first...last`, preceded by the lowest `lowerCount` fresh indexes below that range. Returns nothing if
   /// the range has no fresh index.
   func indexes(from first: LogIndex, through last: LogIndex, lowerCount: Int) -> [LogIndex] {

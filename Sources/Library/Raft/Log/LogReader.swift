@@ -15,33 +15,36 @@ struct LogReader {
     }
   }
 
-  private static let readBytesMax: UInt64 = 1 << 20
+  fileprivate static let readBytesMax: UInt64 = 1 << 20
 
   private var buffer: [Entry] = []
 
-  /// Returns the label of the entry that ``RaftLog/entry(at:)`` would return. The log is passed `inout` only to avoid copying it.
-  mutating func label(at index: LogIndex, in log: inout RaftLog) -> Label? { read(at: index, in: &log) { Label($0) } }
-
-  mutating func entry(at index: LogIndex, in log: inout RaftLog) -> Entry? { read(at: index, in: &log) { $0 } }
-
-  /// Returns `part` of the entry at `index`, from the unstable log, the buffer or storage. Nil if the entry is missing or unreadable.
-  @inline(__always)
-  private mutating func read<Part>(at index: LogIndex, in log: inout RaftLog, _ part: (Entry) -> Part) -> Part? {
+  /// Returns the label of the entry at `index`, from the unstable log, the buffer or storage. Nil if the entry is missing or unreadable.
+  /// The log is passed `inout` only to avoid copying it.
+  mutating func label(at index: LogIndex, in log: inout RaftLog) -> Label? {
     if index >= log.unstable.offset {
       let position = Int(index - log.unstable.offset)
-      return position < log.unstable.held.count ? part(log.unstable.held[position]) : nil
+      return position < log.unstable.held.count ? Label(log.unstable.held[position]) : nil
     }
     var count: LogIndex = 1
     if !buffer.isEmpty && index >= buffer[0].index {
       let position: LogIndex = index - buffer[0].index
-      if position < LogIndex(buffer.count) { return part(buffer[Int(position)]) }
+      if position < LogIndex(buffer.count) { return Label(buffer[Int(position)]) }
       if position == LogIndex(buffer.count) { count = 2 * position }
     }
-    guard index >= log.firstIndex, index <= log.lastIndex else { return nil }
-    let end: LogIndex = min(index + count, log.unstable.offset, log.lastIndex + 1)
-    buffer = (try? log.slice(from: index, to: end, sizeInBytesMax: Self.readBytesMax)) ?? []
-    if !buffer.isEmpty { return part(buffer[0]) }
-    // If reading several entries at once failed, try to read only the requested entry.
-    return count > 1 ? log.entry(at: index).map(part) : nil
+    buffer = log.run(from: index, through: min(index + count, log.unstable.offset) - 1)
+    return buffer.isEmpty ? nil : Label(buffer[0])
+  }
+}
+
+extension RaftLog {
+  /// Returns the entries from `first` on, up to `last` or as far as one read goes. Empty if the first is missing or unreadable. It is
+  /// `mutating` only to avoid a copy.
+  mutating func run(from first: LogIndex, through last: LogIndex) -> [Entry] {
+    guard first >= firstIndex, first <= lastIndex else { return [] }
+    let end: LogIndex = min(last, lastIndex) + 1
+    if let entries: [Entry] = try? slice(from: first, to: end, sizeInBytesMax: LogReader.readBytesMax) { return entries }
+    // If reading several entries at once failed, try to read only the first.
+    return end > first + 1 ? run(from: first, through: first) : []
   }
 }

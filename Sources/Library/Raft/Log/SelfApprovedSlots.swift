@@ -61,6 +61,12 @@ package struct SelfApprovedSlots: Hashable, Sendable {
     return start..<max(held.position(of: last + 1), start)
   }
 
+  /// Returns the entry at `first`, which must exist, and those of the same proposer at the following indexes up to `last`.
+  func run(from first: LogIndex, through last: LogIndex) -> [Entry] {
+    let start: Int = held.start + held.position(of: first)
+    return held.storage.part(start..<held.storage.endOfRun(from: start, through: last))
+  }
+
   /// Returns the entries at the positions in `first`, followed by the later ones in `second`.
   func entries(at first: Range<Int>, _ second: Range<Int>) -> [Entry] {
     // Usually a vote is for all of the entries, and can share their array.
@@ -106,15 +112,30 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   }
 
   /// Removes the self-approved entries at or below `index`, because the log or a snapshot now covers those indexes.
-  mutating func removeCovered(through index: LogIndex) {
+  ///
+  /// - Parameter cancelsInserts: Whether to withdraw the inserts that storage has not been given yet. The write that would carry them also
+  ///   carries the log entries, and is atomic, so storage ends up the same.
+  mutating func removeCovered(through index: LogIndex, cancelsInserts: Bool = false) {
     guard !held.isEmpty, held[0].index <= index else { return }
     let end = held.position(of: index + 1)
     if keepsFormer { formerEntries.append(contentsOf: (0..<end).map { held[$0] }) }
-    reserveWrites(end)
-    for position in 0..<end { writes.append(.remove(held[position].index)) }
+    let storedCount: Int = cancelsInserts ? cancelInserts(before: end) : end
+    if storedCount > 0 { reserveWrites(storedCount) }
+    for position in 0..<storedCount { writes.append(.remove(held[position].index)) }
     // An empty array can adopt the next batch.
     if end == held.count { held = FrontTrimmedArray() } else { held.removeFirst(end) }
     fresh.remove(through: index)
+  }
+
+  /// Withdraws the last pending writes, as far as they insert the entries just before position `end`. Returns the position of the first.
+  private mutating func cancelInserts(before end: Int) -> Int {
+    var count: Int = 0
+    while count < min(end, writes.count), case .insert(let entry) = writes[writes.count - 1 - count] {
+      guard entry.index == held[end - 1 - count].index else { break }
+      count += 1
+    }
+    if count > 0 { writes.removeLast(count) }
+    return end - count
   }
 
   /// Removes the self-approved entry at `index`. A correct node does this only if it finds a moved entry there, which
@@ -130,6 +151,9 @@ package struct SelfApprovedSlots: Hashable, Sendable {
   mutating func makeRoom(for entry: Entry) {
     if self.entry(at: entry.index)?.content != entry.content { remove(at: entry.index) }
   }
+
+  /// Injects a bug for tests: fills a slot above all others, and tells the storage nothing.
+  mutating func holdWithoutWriting(_ entry: Entry) { held.append(entry) }
 
   /// Empties all slots. Only the bugs that tests inject do this.
   mutating func removeAll() { removeCovered(through: lastIndex) }

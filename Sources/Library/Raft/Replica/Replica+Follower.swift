@@ -215,7 +215,7 @@ extension Replica {
     guard fastPath else { return }
     if config.rules.yieldsUnderContention { proposer.contention.note(new, of: id, leader: leader) }
     recordReplacedSlots(through: lastNew, by: leader)
-    slots.removeCovered(through: lastNew)
+    slots.removeCovered(through: lastNew, cancelsInserts: !config.rules.legacy.writesCoveredSlots)
     // Rule R7: keep the truncated entries as self-approved entries. Also keep the existing self-approved entries after the conflict.
     demote(mutated(truncated: cut, isConflict: isConflict))
   }

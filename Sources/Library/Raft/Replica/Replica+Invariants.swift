@@ -60,18 +60,19 @@ extension Replica {
   /// In tests and simulations, verifies a fast commit independently (rule R5). If it is wrong, halts the node and returns false.
   @inline(__always)
   mutating func passesSelfCheck(_ commit: FastCommit, _ leadership: inout Leadership) -> Bool {
-    guard checksItself, let entry: Entry = log.entry(at: commit.index) else { return true }
-    do throws(BrokenInvariant) { try checkFastCommit(of: entry, leadership.fast.possibleEntries) } catch {
+    guard checksItself else { return true }
+    do throws(BrokenInvariant) {
+      try invariant(commit.index == log.knownCommit + 1, "commits index \(commit.index) fast, but the one before it is not committed (R5)")
+      for entry in commit.entries { try checkFastCommit(of: entry, leadership.fast.possibleEntries) }
+    } catch {
       haltOnViolation(error)
       return false
     }
     return true
   }
 
-  /// Checks rule R5: a fast commit is for the next index, its entry is from the leader's term, and a fast quorum of distinct voters holds
-  /// it.
+  /// Checks rule R5: an entry that commits fast is from the leader's term, and a fast quorum of distinct voters holds it.
   package func checkFastCommit(of entry: Entry, _ possibleEntries: PossibleEntries) throws(BrokenInvariant) {
-    try invariant(entry.index == log.knownCommit + 1, "commits index \(entry.index) fast, but the one before it is not committed (R5)")
     try invariant(entry.term == term, "commits index \(entry.index) of term \(entry.term) fast, but leads term \(term) (R5)")
     let holders = holders(of: entry.content, at: entry.index, possibleEntries)
     let quorum = QuorumSize.fast(voters: tracker.config.voters.incoming.voters.count)

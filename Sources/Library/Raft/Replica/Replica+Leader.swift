@@ -57,7 +57,7 @@ extension Replica {
     }
     if let source {
       if isAdmitted, let number: UInt64 = source.number { notePlacement(ofLast: count, numberedFrom: number, by: source.node, &leadership) }
-      if config.rules.commitsDirectly && source.wantsDirectCommit { releaseLastEntry(to: source.node, &leadership) }
+      if config.rules.commitsDirectly && source.wantsDirectCommit { releaseEntries(from: log.lastIndex, to: source.node, &leadership) }
     }
     broadcastAppend(&leadership)
   }
@@ -154,7 +154,7 @@ extension Replica {
     trace(replicating: entries)
     let last = log.append(entries)
     recordReplacedSlots(through: last, by: id)
-    slots.removeCovered(through: last)
+    slots.removeCovered(through: last, cancelsInserts: !config.rules.legacy.writesCoveredSlots)
     trace(event, in: .full, .entries(Array(entries)))
     if broken.contains(.leaderCountsUnwritten) { tracker.progress.withProgress(id) { _ = $0.maybeUpdate(last) } }
     send(Message(kind: .appendResponse, to: id, index: last))

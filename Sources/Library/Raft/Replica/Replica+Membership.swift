@@ -13,8 +13,7 @@ extension Replica {
     var changer = Changer(tracker: tracker, lastIndex: log.lastIndex)
     changer.allowsSeveralAtOnce = broken.contains(.severalVotersAtOnce)
     let confState = switchTo(try changer.applying(change))
-    // The last offer of moves says nothing about a new member (rule E10.2).
-    proposer.wasMoveOffered = false
+    rememberMoveOffer(false)
     trace(.applyConfChange, in: .full)
     withLeadership { $0.handleConfigChangeAsLeader(isVoter: $0.tracker.progress.position(of: $0.id) != nil && !$0.isLearner, &$1) }
     return confState

@@ -1,13 +1,16 @@
 /// Tells observers about the decisions that take more than a line to describe. Nothing here changes what the node does.
 extension Replica {
-  /// Records for observers that the leader has counted a fast vote, with the tally so far.
+  /// Records for observers that the leader has counted fast votes, each with its tally so far.
   @inline(__always)
-  mutating func observeCount(of vote: Entry, by voter: NodeID, _ leadership: inout Leadership) {
-    guard config.recordsDecisions, let tally = leadership.fast.possibleEntries.tally(at: vote.index) else { return }
-    record(
-      .fastVoteCounted(
-        index: vote.index, voter: voter, content: vote.content, votesForContent: tally.votes.count { $0.content == vote.content },
-        votes: tally.votes.count, voters: tracker.voterNodes.count))
+  mutating func observeCount(of votes: @autoclosure () -> ArraySlice<Entry>, by voter: NodeID, _ leadership: inout Leadership) {
+    guard config.recordsDecisions else { return }
+    for vote in votes() {
+      guard let tally = leadership.fast.possibleEntries.tally(at: vote.index) else { continue }
+      record(
+        .fastVoteCounted(
+          index: vote.index, voter: voter, content: vote.content, votesForContent: tally.votes.count { $0.content == vote.content },
+          votes: tally.votes.count, voters: tracker.voterNodes.count))
+    }
   }
 
   /// Records for observers which value the leader has chosen for `index`, with the votes for it and the reason.
@@ -24,27 +27,41 @@ extension Replica {
         votes: votes.voteCount(at: index, among: voters), ownSlot: choice.ownSlot, voters: tracker.voterNodes.count, cause: cause))
   }
 
-  /// Traces and records for observers that an index has committed on the fast track.
+  /// Records for observers that the leader has chosen its own self-approved entry, before any vote for that index.
+  @inline(__always)
+  mutating func observe(uncontested entry: @autoclosure () -> Entry) {
+    guard config.recordsDecisions else { return }
+    let entry: Entry = entry()
+    record(
+      .decided(
+        index: entry.index, content: entry.content, votesForContent: 0, votes: 0, ownSlot: entry.content, voters: tracker.voterNodes.count,
+        cause: .eager))
+  }
+
+  /// Traces and records for observers that a run of indexes has committed on the fast track.
   @inline(__always)
   mutating func observe(_ commit: FastCommit, _ leadership: inout Leadership) {
     trace(.fastCommit, in: .full, .index(leadership.fast.barrier))
-    if config.recordsDecisions { record(commit, leadership.fast.possibleEntries) }
+    guard config.recordsDecisions else { return }
+    for entry in commit.entries { record(fastCommitOf: entry, quorum: commit.quorum, leadership.fast.possibleEntries) }
   }
 
-  private mutating func record(_ commit: FastCommit, _ votes: PossibleEntries) {
-    let holders: [NodeID] = holders(of: commit.content, at: commit.index, votes)
-    let voteCount: Int = holders.count { votes.vote(of: $0, at: commit.index) == commit.content }
+  private mutating func record(fastCommitOf entry: Entry, quorum: Int, _ votes: PossibleEntries) {
+    let holders: [NodeID] = holders(of: entry.content, at: entry.index, votes)
+    let voteCount: Int = holders.count { votes.vote(of: $0, at: entry.index) == entry.content }
     record(
       .committedFast(
-        index: commit.index, content: commit.content, holders: holders, votesForContent: voteCount, quorum: commit.quorum,
-        voters: fastVoters.count))
+        index: entry.index, content: entry.content, holders: holders, votesForContent: voteCount, quorum: quorum, voters: fastVoters.count))
   }
+
+  /// The highest index that may be handled together with `index`. A full trace has an event for each index, so it needs them one by one.
+  @inline(__always)
+  mutating func runLimit(from index: LogIndex) -> LogIndex { traces(.full) ? index : .max }
 
   /// Returns the voters known to hold `content` at a decided index: those that voted for it, plus the leader once its own entry is durable.
   func holders(of content: ContentID, at index: LogIndex, _ possibleEntries: PossibleEntries) -> [NodeID] {
-    let tally = possibleEntries.tally(at: index)
     let own = tracker.progress.hasMatched(index, id) ? id : noNode
-    return tracker.config.voters.incoming.voters.ids.filter { tally?.vote(of: $0) == content || $0 == own }
+    return tracker.config.voters.incoming.voters.ids.filter { possibleEntries.vote(of: $0, at: index) == content || $0 == own }
   }
 
   /// Records for observers that the node sends the leader fast votes.

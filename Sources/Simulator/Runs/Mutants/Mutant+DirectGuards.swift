@@ -26,6 +26,12 @@ extension Mutant {
       rule: "E6.4", .readsIgnoreRelease, nodes: 3, "the leader serves reads at its own commit index despite direct commits",
       "a read misses a write that a follower has already acknowledged"),
     Mutant(
+      rule: "E6.5", .ownSlotUnwritten, nodes: 4, "a proposer keeps its proposal in a slot that it does not write",
+      "it votes for the slot and crashes, and the next leader gets too few reports"),
+    Mutant(
+      rule: "E6.5", .proposerCountedTwice, nodes: 5, "a proposer counts both its vote and its acknowledgement",
+      "too few nodes hold the entry for the next leader to recover it"),
+    Mutant(
       rule: "E7.1", .votesNeverExpire, nodes: 3, verdict: .livenessOnly, "the leader keeps the votes for an undecided index forever",
       "an expired write is applied when the leader's log has room again"),
     Mutant(

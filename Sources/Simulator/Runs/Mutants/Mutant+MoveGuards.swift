@@ -2,7 +2,7 @@ import Raft
 import Simulation
 
 extension Mutant {
-  /// The guards of rule E10. Without any of them, a payload commits twice.
+  /// The guards of rule E10.
   static let moveGuards: [Mutant] = [
     Mutant(
       rule: "E10.1", .movedEntryRecovered, nodes: 5, "a moved entry is kept, reported and recovered like any other",
@@ -21,11 +21,14 @@ extension Mutant {
       "the new leader commits both the moved entry and the handover"),
     Mutant(
       rule: "E10.2", .movesOfferedWithoutQuorum, nodes: 4, verdict: .robustnessOnly,
-      "a leader offers moves before a fast quorum has answered it",
-      "members that return with an older release are enough to recover a moved entry"),
+      "a leader offers moves before a fast quorum has answered it", "proposals use the fast track although their votes cannot commit them"),
+    Mutant(
+      rule: "E10.2", .movesOfferedDespiteObjection, nodes: 5, verdict: .robustnessOnly,
+      "a leader offers moves although a member has answered without the setting",
+      "that member, if it is of an older release, recovers a moved entry"),
     Mutant(
       rule: "E10.2", .silenceAllowsMoves, nodes: 4, verdict: .robustnessOnly,
-      "a leader presumes that a silent member allows moves, although it has seen no offer",
+      "with rules=0.11, a leader presumes that a silent member allows moves",
       "an older release without bounded proposals recovers a moved entry"),
   ]
 }

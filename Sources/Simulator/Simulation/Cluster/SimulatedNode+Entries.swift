@@ -6,6 +6,8 @@ extension SimulatedNode {
   package var firstLogIndex: LogIndex { raft?.replica.log.firstIndex ?? disk.firstIndex() }
   package var lastLogIndex: LogIndex { raft?.replica.log.lastIndex ?? disk.lastIndex() }
   package var slotEntries: [Entry] { raft?.replica.slots.entries ?? disk.slots }
+  /// The fast proposals that the node has sent without storing them (rule E6.5).
+  package var unstoredEntries: [Entry] { raft?.replica.unstoredProposals ?? [] }
   /// The fast proposals whose outcome the node is waiting for.
   package var proposedEntries: [Entry] { raft?.replica.proposer.pending.map { $0.entry } ?? [] }
 

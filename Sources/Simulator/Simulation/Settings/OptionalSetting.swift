@@ -70,7 +70,7 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
         guards: [
           .leaderAppendAcknowledges, .votesCountAsAcknowledgements, .directCommitOutOfOrder, .votesCommitWithoutEntry, .releasesWhileClosed,
           .countsWithLaggingConfiguration, .readsIgnoreRelease, .votesNeverExpire, .handoversNotHeld, .compactionEndsProposal,
-          .compactedProposalCalledLost,
+          .compactedProposalCalledLost, .ownSlotUnwritten, .proposerCountedTwice,
         ], guardsNeed: .tuned)
     case .shareCommit:
       Declaration(
@@ -100,9 +100,9 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
     case .avoidDelays:
       Declaration(
         name: "avoid-delays", label: "avoiding delays",
-        help: "A new leader moves losers too, large values are sent at once, and a slow disk does not multiply appends.",
+        help: "Nodes wait for the offer of moves, large values are sent at once, and a slow disk does not multiply appends.",
         isOn: { $0.rules.avoidsDelays }, set: { $0.rules.avoidsDelays = $1 },
-        guards: [.movesOfferedWithoutQuorum, .silenceAllowsMoves, .wholeWindowResent],
+        guards: [.movesOfferedWithoutQuorum, .movesOfferedDespiteObjection, .silenceAllowsMoves, .wholeWindowResent],
         guardsNeed: OptionalSettings(OptionalSettings.tuned.enabled + [.direct, .moveLosers]), needsFastTrack: false)
     case .keepTimer:
       Declaration(

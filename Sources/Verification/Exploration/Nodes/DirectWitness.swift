@@ -22,7 +22,8 @@ struct Testimony: Hashable, Comparable, Sendable {
 
 /// A proposer that hears everything that was said in one term, even after that term's leader is gone. No real proposer commits earlier.
 ///
-/// The search does not model proposers as nodes, so this runs a temporary learner on the real core.
+/// The search does not model proposers as nodes, so this runs temporary ones on the real core: a learner, and a stand-in for each follower
+/// whose own acknowledgement would count as its vote (rule E6.5).
 struct DirectWitness: Hashable, Sendable {
   var term: Term
   var leader: NodeID
@@ -33,12 +34,29 @@ struct DirectWitness: Hashable, Sendable {
   var compactedChangeCount: Int
   var testimonies: [Testimony]
 
-  /// Returns the last index that the proposer concludes to be committed.
+  /// Returns the last index that any proposer concludes to be committed.
   func lastCommitted(members: ConfState, table: NodeTable) -> Int {
     let log: LogView = table.log(self.log)
-    let id: NodeID = Content.clients(nodeCount: table.nodeCount)[0]
+    let client: NodeID = Content.clients(nodeCount: table.nodeCount)[0]
+    var last: Int = lastCommitted(at: client, holding: log.last, members: members, table: table)
+    guard Self.triesVoters(table) else { return last }
+    for said in testimonies where said.kind == .acknowledgement && NodeID(said.node) != leader && Int(said.index) >= log.first {
+      last = max(last, lastCommitted(at: NodeID(said.node), holding: Int(said.index), members: members, table: table))
+    }
+    return last
+  }
+
+  /// With three voters, the leader and the proposer are a classic quorum anyway. Other mutants are left to the learner, because a
+  /// counterexample's scenario has learners as proposers.
+  private static func triesVoters(_ table: NodeTable) -> Bool {
+    table.nodeCount > 3 && (table.broken.isSound || table.broken.contains(.proposerCountedTwice))
+  }
+
+  /// Returns the last index that one proposer concludes to be committed, if it has the leader's log up to `last`.
+  private func lastCommitted(at id: NodeID, holding last: Int, members: ConfState, table: NodeTable) -> Int {
+    let log: LogView = table.log(self.log)
     var runner = NodeRunner(NodeState(raft: proposer(id, members, table)), nodeCount: table.nodeCount, granularity: .macroSteps)
-    do { try runner.raft.step(append(of: log, to: id, nodeCount: table.nodeCount)) } catch {
+    do { try runner.raft.step(append(of: log, through: last, to: id, nodeCount: table.nodeCount)) } catch {
       preconditionFailure("a new proposer rejects the leader's log: \(error)")
     }
     // The copies arrive both before and after the proposer applies the log's configuration changes.
@@ -63,8 +81,8 @@ struct DirectWitness: Hashable, Sendable {
     } catch { preconditionFailure("a new proposer cannot start: \(error)") }
   }
 
-  private func append(of log: LogView, to id: NodeID, nodeCount: Int) -> Message {
-    let entries: [Entry] = log.entries.map { entry in
+  private func append(of log: LogView, through last: Int, to id: NodeID, nodeCount: Int) -> Message {
+    let entries: [Entry] = log.entries.filter { $0.index <= last }.map { entry in
       if entry.kind.isConfChange { return entry }
       return Entry(term: entry.term, index: entry.index, content: Self.content(Content.code(of: entry, nodeCount: nodeCount), of: id))
     }

@@ -18,6 +18,7 @@ extension Mutant {
     case [.campaignDespitePromise], [.leaseStartsAtResponse], [.restartForgetsPromise], [.transferKeepsLease]: "leases that expire"
     case [.sharedCommitKeepsTerm], [.grantedCommitKeepsTerm]: "pre-votes"
     case [.changeAtAppliedIndexTaken], [.appliedBeforeTermDurable]: "a crash between applying an entry and storing its term"
+    case [.ownSlotUnwritten]: "proposers that store entries"
     case [.mergesAcrossTerms]: "several messages handled in one Ready batch"
     default: nil
     }

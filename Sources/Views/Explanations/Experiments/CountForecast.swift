@@ -77,7 +77,9 @@ package struct CountForecast: Sendable {
     isReachedInFlight = isReached && isInFlight
     if case .votes(let index, let content) = subject, node.term == term {
       hasChoice = node.replica.log.lastIndex >= index
-      fallsBack = !isReached && node.knownCommit >= index && node.replica.log.entry(at: index)?.content == content
+      let isCommitted: Bool = node.knownCommit >= index && node.replica.log.entry(at: index)?.content == content
+      // The proposer's own count may commit the value by votes, although the leader's does not.
+      fallsBack = !isReached && isCommitted && state.commits.track(of: index) == .classic
     }
     isOver = isReached || node.term != term || index.map { node.knownCommit >= $0 } == true
   }

@@ -6,7 +6,9 @@ extension Cluster {
   package var leaderNode: SimulatedNode? { leader.flatMap { node($0) } }
 
   /// The highest index at which any node has an entry.
-  package var lastIndex: LogIndex { nodes.map { max($0.lastLogIndex, $0.slotEntries.last?.index ?? 0) }.max() ?? 0 }
+  package var lastIndex: LogIndex {
+    nodes.map { max($0.lastLogIndex, $0.slotEntries.last?.index ?? 0, $0.unstoredEntries.last?.index ?? 0) }.max() ?? 0
+  }
 
   /// Returns true if no reply from the voter can reach `counter`, the node that counts the votes. A crashed voter is still considered
   /// reachable while a message that it sent to `counter` is in flight.

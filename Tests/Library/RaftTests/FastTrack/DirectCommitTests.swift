@@ -81,7 +81,7 @@ import Testing
     var cluster = try elected(5)
     cluster.isLost = { $0.to == 1 }
     #expect(try delays(&cluster) == nil)
-    #expect(cluster[2].replica.log.knownCommit == 2 && cluster[2].replica.direct.evidence.votes.tally(at: 3)?.votes.count == 4)
+    #expect(cluster[2].replica.log.knownCommit == 2 && cluster[2].replica.direct.evidence.votes.tally(at: 3)?.votes.count == 3)
     try cluster[3].campaign()
     try cluster.drain()
     try cluster.hop()

@@ -2,7 +2,7 @@ import Raft
 import Testing
 
 /// Node 5 leads five nodes, and then crashes.
-@Suite("The offer of moves survives a failover (E10.2, E10.3)") struct MoveOfferTests {
+@Suite("The offer of moves (E10.2, E10.3)") struct MoveOfferTests {
   private func cluster(mutants: BrokenRules = [], _ configure: (inout Config) -> Void = { _ in }) throws -> TestCluster {
     var cluster = try TestCluster(5, mutants: mutants) { config in
       config = .recommended(id: config.id)
@@ -59,42 +59,50 @@ import Testing
     #expect(try proposesFast(cluster))
   }
 
-  @Test("A member that never allowed moves prevents them while it is down", arguments: [false, true])
+  @Test("With the rules of 0.11, a member that never allowed moves prevents them while it is down", arguments: [false, true])
   func neverAllowed(isBroken: Bool) throws {
-    var cluster = try cluster(mutants: isBroken ? [.silenceAllowsMoves] : []) { $0.rules.movesLosers = $0.id != 5 }
+    var cluster = try cluster(mutants: isBroken ? [.silenceAllowsMoves] : []) {
+      $0.rules.legacy = Legacy(release: .release11)
+      $0.rules.movesLosers = $0.id != 5
+    }
     try elect(1, in: &cluster, without: [5])
     #expect(try proposesFast(cluster) == isBroken)
   }
 
-  @Test("A member that returns downgraded ends the offer, also for the next leader") func downgraded() throws {
-    var cluster = try cluster()
+  @Test("A member that answers without the setting ends the offer, until another leader is elected", arguments: [false, true])
+  func objection(isBroken: Bool) throws {
+    var cluster = try cluster(mutants: isBroken ? [.movesOfferedDespiteObjection] : [])
     try elect(1, in: &cluster, without: [5])
     try downgrade(5, in: &cluster)
     cluster.isLost = { _ in false }
     try cluster.tick()
-    #expect(try !proposesFast(cluster))
+    #expect(try proposesFast(cluster) == isBroken)
     try elect(2, in: &cluster, without: [5])
-    #expect(try !proposesFast(cluster, leader: 2))
+    #expect(try proposesFast(cluster, leader: 2))
   }
 
-  @Test("An offer does not cover a member that was added after it") func added() throws {
+  @Test("A silent new member does not end the offer, even if a fast quorum now needs it", arguments: [false, true])
+  func added(isVoter: Bool) throws {
     var cluster = try cluster()
-    try cluster[5].proposeConfChange(.v2(ConfChangeV2(changes: [ConfChangeSingle(kind: .addLearnerNode, node: 6)])))
+    try elect(1, in: &cluster, without: [5])
+    let change = ConfChangeSingle(kind: isVoter ? .addNode : .addLearnerNode, node: 6)
+    try cluster[1].proposeConfChange(.v2(ConfChangeV2(changes: [change])))
     try cluster.settle()
-    try elect(1, in: &cluster, without: [])
-    #expect(try !proposesFast(cluster))
+    try #require(cluster[3].replica.tracker.progress[6] != nil)
+    cluster.applied = cluster.applied.map { _ in [] }
+    #expect(try proposesFast(cluster))
   }
 
-  /// A member that has just been added may lack rule E5, so the leader cannot presume that it allows moves.
+  /// This is why nodes of releases before 0.9 must not run beside this one.
   @Test("An older member that has demoted a moved entry commits it a second time, but only without rule E5", arguments: [true, false])
   func demotedByOlderRelease(boundsProposals: Bool) throws {
     var cluster = try cluster { $0.sizePerMessageMax = 0 }
     try elect(1, in: &cluster, without: [5])
     try downgrade(5, in: &cluster, boundsProposals: boundsProposals)
     // Nodes 2 and 3 hold the loser at index 4. Only nodes 1 and 5 get the winner and the moved entry.
-    cluster.isLost = { $0.kind != .fastProposal || $0.to == 4 }
+    cluster.isLost = { $0.kind != .fastProposal }
     try cluster[1].propose([1])
-    try cluster[3].propose([2])
+    try cluster[4].propose([2])
     try cluster.settle()
     cluster.isLost = { Set([$0.from, $0.to]) != [1, 5] }
     cluster[1].tick()

@@ -71,11 +71,15 @@ import Testing
     #expect(cluster.payloads(1) == [[1], [2]])
   }
 
-  @Test("A new member ends the offer until it has answered") func newMember() throws {
-    var cluster = try cluster { $0.rules.avoidsDelays = false }
+  @Test("A silent new member ends the offer only with the rules of 0.11", arguments: [Release.release11, .current])
+  func newMember(release: Release) throws {
+    var cluster = try cluster {
+      $0.rules.avoidsDelays = false
+      $0.rules.legacy.release = release
+    }
     try cluster[1].proposeConfChange(.v2(ConfChangeV2(changes: [ConfChangeSingle(kind: .addLearnerNode, node: 4)])))
     try cluster.settle()
-    #expect(try collide(&cluster).moveTerm == 0)
+    #expect(try collide(&cluster).moveTerm == (release == .current ? 2 : 0))
   }
 
   @Test("A duplicate is not moved again, even after a compaction and many later moves", arguments: [0, 6])

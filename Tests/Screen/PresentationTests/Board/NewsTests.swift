@@ -130,7 +130,7 @@ import Testing
   }
 
   @Test func aLifeOmitsTheAckOfARival() throws {
-    let settings = try ScenarioSettings.parse("cluster nodes=7 seed=41398 recommended")
+    let settings = try ScenarioSettings.parse("cluster nodes=7 seed=41398 recommended rules=0.11")
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     driver.type(":crash 7\n:contend 2 a 3 b 4 c\n}K:drop all from 1\n:follow b\n")
     #expect(driver.picture(150, 45).contains(/118 .*the ack from S1 is dropped/), "\(driver.picture(150, 45))")
@@ -144,7 +144,8 @@ import Testing
   }
 
   @Test func aWaitThatIsShorterThanAnElectionIsNotTheCause() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=42607 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=42607 recommended rules=0.11")).run))
     driver.type(":partition 1 2 | 3 4 5\n:propose 2 x\n:propose 4 y\n}}:crash 1\n:restart 1\n:heal\n:drop all\n")
     driver.command("campaign 1 with 2 3")
     driver.press(.escape)
@@ -154,7 +155,8 @@ import Testing
   }
 
   @Test func aVoteThatARestartForgetsIsNotCalledLate() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=43810 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=43810 recommended rules=0.11")).run))
     driver.type(":crash 5\n:propose 3 y\n}K:crash 3\n:restart 3\n}}")
     #expect(driver.picture(150, 45).contains(/(too few votes|only 3) came before the acks/), "\(driver.picture(150, 45))")
   }

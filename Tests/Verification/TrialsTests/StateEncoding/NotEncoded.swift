@@ -11,7 +11,7 @@ enum NotEncoded {
     "Replica.isRecorded": listener,
     "Replica.decisions": record, "Replica.directCommit": record,
     "Replica.stateBeforeStep": "follows from the state; only the checks after the next step read it",
-    "Replica.messageCountLast": room, "Replica.messageAfterAppendCountLast": room,
+    "Replica.queueRoom": room,
     "Replica.readStates": taken, "Replica.fastOutcomes": taken, "Replica.fastHandovers": taken,
     "Replica.snapshotRequest": taken, "Replica.placements": taken,
     "RaftLog.confChanges": "follows from the log",

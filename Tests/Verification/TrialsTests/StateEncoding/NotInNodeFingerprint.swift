@@ -10,7 +10,7 @@ enum NotInNodeFingerprint {
     "raft.replica.fastHandovers": settled, "raft.replica.snapshotRequest": settled,
     "raft.replica.placements": settled, "raft.awaitedChanges": settled, "raft.replica.log.confChanges": "follows from the log",
     "raft.replica.log.readPause": "no disk fails to read there",
-    "raft.replica.messageCountLast": room, "raft.replica.messageAfterAppendCountLast": room,
+    "raft.replica.queueRoom": room,
     "raft.replica.postponedReads": "a copy of the node serves each read",
     "raft.replica.electionElapsed": clock, "raft.replica.randomizedElectionTimeout": clock, "raft.replica.draws": clock,
     "raft.replica.promiseTicks": "the search does not support timed leases",

@@ -135,6 +135,8 @@ struct StateEncodingTests {
     for state in try directStates() + moveStates() { values.search(state) }
     for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }
+    // A node stores runs of votes, and encodes their tallies.
+    for node in randomStates.flatMap(\.nodes) { values.search(node.raft?.replica.leadership?.fast.possibleEntries.tallies ?? []) }
     return values
   }
 

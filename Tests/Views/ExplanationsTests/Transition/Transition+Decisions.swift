@@ -235,7 +235,7 @@ extension Transition {
   }
 
   private func earlierVotes(at index: LogIndex, of leader: NodeID) -> [PossibleEntries.Vote] {
-    Array(before.replica(of: leader)?.leadership?.fast.possibleEntries.tally(at: index)?.votes ?? VoteList())
+    before.replica(of: leader)?.leadership?.fast.possibleEntries.tally(at: index)?.votes ?? []
   }
 
   private func refuses(_ voter: Replica, _ reason: VoteRefusal, _ term: Term, _ last: EntryPosition) -> Bool {

@@ -25,7 +25,11 @@ package struct FastLeadership: Hashable, Sendable {
   func isNoopCommitted(_ committed: LogIndex) -> Bool { committed >= noop }
 
   /// Remembers the newest proposal of each node that this leader has appended, for ``rulesOutWin(of:)``.
-  mutating func noteDecided(_ content: ContentID) {
+  ///
+  /// - Parameter entries: Entries of one proposer.
+  mutating func noteDecided(_ entries: [Entry]) {
+    var content: ContentID = entries[0].content
+    for position in 1..<entries.count { content = max(content, entries[position].content) }
     if let position: Int = newestDecided.firstIndex(where: { $0.node == content.node }) {
       newestDecided[position] = max(newestDecided[position], content)
     } else {

@@ -7,9 +7,6 @@ extension Replica {
     return broken.contains(.learnersCommitFast) ? voters.union(tracker.config.learners) : voters
   }
 
-  @inline(__always)
-  private var countsRepeats: Bool { broken.contains(.repeatedVoteCounts) }
-
   /// Counts one node's fast votes, each of which is the entry that the node holds at an index. Then appends and commits as many indexes as
   /// the votes allow.
   mutating func countVotes(_ votes: [Entry], of voter: NodeID, _ leadership: inout Leadership) {
@@ -18,47 +15,54 @@ extension Replica {
       return advanceFastTrack(&leadership)
     }
     var withoutPayloads: [Entry] = []
-    let lastInLog: LogIndex = log.lastIndex
     // Count votes up to the end of the fast window, or up to the leader's last slot: an entry kept from a truncation may lie beyond the
     // window, and must still be decided.
-    let lastCounted: LogIndex = max(windowEnd(behind: lastInLog), slots.lastIndex)
-    // Skip votes for an entry that a leader re-appended after it lost its index (rule E10.1). Only a node without that rule sends one.
-    for position in votes.indices where !votes[position].content.isMoved {
-      let index: LogIndex = votes[position].index
-      // A late vote is common, because the last voters are not needed for a fast quorum.
-      if index <= log.knownCommit {
+    let lastCounted: LogIndex = max(windowEnd(behind: log.lastIndex), slots.lastIndex)
+    let commit: LogIndex = log.knownCommit
+    var start: Int = 0
+    while start < votes.count {
+      let index: LogIndex = votes[start].index
+      // Only a node without rule E10.1 votes for a moved entry. A late vote is common, because a fast quorum needs only some voters.
+      if votes[start].content.isMoved {
+        start += 1
+      } else if index <= commit || index > lastCounted {
         record(.fastVoteIgnored(voter: voter, index: index, reason: .outOfRange))
-        continue
+        start += 1
+      } else {
+        start = countRun(in: votes, from: start, through: lastCounted, of: voter, &withoutPayloads, &leadership)
+        if haltReason != nil { return }
       }
-      // A repeated vote may bring the payload that the first one omitted (rule E2).
-      let mayAddPayload: Bool = config.rules.votesByContentID && !votes[position].lacksPayload
-      let isRepeat: Bool = leadership.fast.possibleEntries.contains(votes[position].content, at: index, of: voter)
-      if isRepeat && !mayAddPayload && !countsRepeats {
-        record(.fastVoteIgnored(voter: voter, index: index, reason: .repeated))
-        continue
-      }
-      count(votes[position], of: voter, upTo: lastCounted, &leadership)
-      if haltReason != nil { return }
-      let isPayloadMissing: Bool = votes[position].lacksPayload && index > lastInLog && !slots.isFilled(at: index)
-      if isPayloadMissing { withoutPayloads.append(votes[position]) }
     }
     advanceFastTrack(&leadership)
     if !withoutPayloads.isEmpty { requestPayloads(of: withoutPayloads, from: voter, &leadership) }
   }
 
-  /// Adds a vote to the tally of its index, unless that is beyond `lastCounted`. Only a voter's first vote at an index counts.
-  private mutating func count(_ vote: Entry, of voter: NodeID, upTo lastCounted: LogIndex, _ leadership: inout Leadership) {
-    guard vote.index <= lastCounted else {
-      record(.fastVoteIgnored(voter: voter, index: vote.index, reason: .outOfRange))
-      return
-    }
-    switch leadership.fast.possibleEntries.count(voter: voter, entry: vote, digest: digest, countsRepeats: countsRepeats) {
+  /// Counts the vote at position `start`, with the following ones that have the same result, and returns the position after them. Only a
+  /// voter's first vote at an index counts.
+  ///
+  /// - Parameter withoutPayloads: Collects the new votes for which the leader may lack the payload (rule E2).
+  @inline(__always)
+  private mutating func countRun(
+    in votes: [Entry], from start: Int, through last: LogIndex, of voter: NodeID, _ withoutPayloads: inout [Entry],
+    _ leadership: inout Leadership
+  ) -> Int {
+    let (result, positions) = leadership.fast.possibleEntries.count(
+      votes, from: start, through: last, of: voter, digest: digest, countsRepeats: broken.contains(.repeatedVoteCounts))
+    switch result {
     case .counted(let isNewValue):
       // Check a new value's payload against the leader's own entry at the index. Later votes are checked against this one.
-      if isNewValue && voter != id, let held: Entry = heldEntry(at: vote.index) { requireSamePayload(held, vote) }
-      observeCount(of: vote, by: voter, &leadership)
-    case .conflicting(let known): requireSamePayload(known, vote)
-    case .repeated: record(.fastVoteIgnored(voter: voter, index: vote.index, reason: .repeated))
+      if isNewValue && voter != id { requireSamePayloads(asHeld: votes[positions]) }
+      observeCount(of: votes[positions], by: voter, &leadership)
+    case .conflicting:
+      for known in leadership.fast.possibleEntries.values(at: votes[start].index) { requireSamePayload(known, votes[start]) }
+    case .repeated(let isSameValue):
+      for position in positions { record(.fastVoteIgnored(voter: voter, index: votes[position].index, reason: .repeated)) }
+      if isSameValue { return positions.upperBound }
     }
+    let isUndecided: Bool = votes[positions.upperBound - 1].index > log.lastIndex
+    if isUndecided && votes[start].lacksPayload {
+      for vote in votes[positions] where vote.index > log.lastIndex && !slots.isFilled(at: vote.index) { withoutPayloads.append(vote) }
+    }
+    return positions.upperBound
   }
 }

@@ -7,9 +7,10 @@ extension Replica {
   /// finishes the proposals and reads that waited for them, and tells the followers.
   mutating func advanceFastTrack(_ leadership: inout Leadership) {
     guard fastPath, haltReason == nil else { return }
+    noteFastTrackState(&leadership)
+    guard hasFastWork(&leadership) else { return }
     let lastBefore: LogIndex = log.lastIndex
     let fastBefore: LogIndex = log.fast
-    noteFastTrackState(&leadership)
     if closedReason(&leadership) == nil {
       decideWhileOpen(&leadership)
       commitFast(&leadership)
@@ -24,6 +25,13 @@ extension Replica {
       if config.rules.commitsDirectly { finishReleasedEntries(&leadership) }
     }
     if log.lastIndex != lastBefore || log.fast != fastBefore { broadcastAppend(&leadership) }
+  }
+
+  /// Whether anything may be decided, committed or moved on the fast track. A leader that is a fast quorum by itself needs no votes.
+  @inline(__always)
+  private mutating func hasFastWork(_ leadership: inout Leadership) -> Bool {
+    let holdsNothing: Bool = slots.isEmpty && leadership.fast.possibleEntries.runs.isEmpty && leadership.moves.waiting.isEmpty
+    return !holdsNothing || tracker.config.voters.incoming.voters.count <= 1 || !broken.isSound
   }
 
   /// Appends a value at each next index that has a majority of votes, or that need not wait for them.
@@ -58,10 +66,36 @@ extension Replica {
     let index: LogIndex = log.lastIndex + 1
     if firstHeld == index {
       guard config.rules.appendsEagerly || isAwaitedDirectly(at: index, &leadership) else { return false }
+      // A mutant's slots may hold what is no proposal.
+      let isUncontested: Bool = leadership.fast.possibleEntries.lastIndex < index && broken.isSound
+      if isUncontested { return decideUncontested(from: index, &leadership) }
     } else {
       guard config.rules.avoidsStalls else { return false }
     }
     return decide(at: index, cause: .eager, &leadership)
+  }
+
+  /// Appends the proposal in the leader's slot at the next index, together with the following proposals of the same node. There must be no
+  /// votes for these indexes yet, so that there is nothing to choose from. Returns false if it could append none.
+  private mutating func decideUncontested(from index: LogIndex, _ leadership: inout Leadership) -> Bool {
+    guard mayDecide(&leadership) else { return false }
+    // Without merging, every index has an acknowledgement of its own.
+    var last: LogIndex = policies.mergesAcknowledgementsEarly ? runLimit(from: index) : index
+    if hasStaleSlots { last = min(last, slots.fresh.endOfRun(from: index)) }
+    var entries: [Entry] = slots.run(from: index, through: last)
+    var admittedCount: Int = 0
+    while admittedCount < entries.count && increaseUncommittedSize(by: entries[admittedCount].payloadSizeInBytes, &leadership) {
+      admittedCount += 1
+    }
+    if admittedCount == 0 { return false }
+    entries.removeLast(entries.count - admittedCount)
+    for position in entries.indices {
+      entries[position].term = term
+      entries[position].insertedBy = .leader
+      observe(uncontested: entries[position])
+    }
+    appendDecided(entries, &leadership)
+    return true
   }
 
   /// Fills the log up to the highest index with a pending fast proposal or vote, without waiting for a quorum (rule L3). Each index gets
@@ -111,7 +145,7 @@ extension Replica {
   mutating func decide(
     at index: LogIndex, cause: DecisionCause, needsValue: Bool = false, proposal: Entry? = nil, _ leadership: inout Leadership
   ) -> Bool {
-    guard leadership.transferee == noNode || broken.contains(.decidesDuringTransfer) else { return false }
+    guard mayDecide(&leadership) else { return false }
     var choice: LeaderChoice = choose(at: index, proposal: proposal, &leadership)
     if haltReason != nil { return false }
     if needsValue && !choice.hasValue { return false }
@@ -119,33 +153,44 @@ extension Replica {
     let content: ContentID = choice.entry.content.isNone ? proposer.nextContent() : choice.entry.content
     observe(choice, at: index, as: content, cause: cause, &leadership)
     choice.entry.content = content
-    appendStamped(CollectionOfOne(stamped(choice.entry, index: index)), tracedAs: .decide)
-    if policies.guardsProposalEndings { leadership.fast.noteDecided(content) }
-    if leadership.direct.askers.contains(content.node) { releaseLastEntry(to: content.node, &leadership) }
+    appendDecided([stamped(choice.entry, index: index)], &leadership)
     return true
+  }
+
+  /// A leader appends nothing during a leadership transfer, so that its successor can catch up.
+  @inline(__always)
+  private mutating func mayDecide(_ leadership: inout Leadership) -> Bool {
+    leadership.transferee == noNode || broken.contains(.decidesDuringTransfer)
+  }
+
+  /// Appends the values that the leader has chosen, which come from one proposer, and lets that node commit them directly if it has asked.
+  private mutating func appendDecided(_ entries: [Entry], _ leadership: inout Leadership) {
+    appendStamped(entries, tracedAs: .decide)
+    if policies.guardsProposalEndings { leadership.fast.noteDecided(entries) }
+    let proposer: NodeID = entries[0].content.node
+    if leadership.direct.askers.contains(proposer) { releaseEntries(from: entries[0].index, to: proposer, &leadership) }
   }
 
   /// Picks the value with the most votes, among those whose payloads the leader has (rule E2). A tie goes to the lowest content ID.
   ///
   /// The proposal in the leader's own slot counts as a vote unless it is stale (rule E5), even before that vote has arrived.
   private mutating func choose(at index: LogIndex, proposal: Entry?, _ leadership: inout Leadership) -> LeaderChoice {
-    var values: ValueList = leadership.fast.possibleEntries.values(at: index)
-    if values.lacksPayloads { values = withPayloads(values, slot: proposal ?? slots.entry(at: index)) }
+    var values: [Entry] = withPayloads(leadership.fast.possibleEntries.values(at: index), slot: proposal ?? slots.entry(at: index))
     let mayVote: Bool = proposal != nil || isFresh(at: index)
     let addsOwnVote: Bool = mayVote && leadership.fast.possibleEntries.vote(of: id, at: index) == nil
     var ownVote: ContentID?
     if addsOwnVote, let slot: Entry = proposal ?? slots.entry(at: index) {
       ownVote = slot.content
-      if values.position(of: slot.content) == nil { values.append(slot) }
+      if !values.contains(where: { $0.content == slot.content }) { values.append(slot) }
     }
     let voters: NodeIDSet = tracker.config.voters.voters
     let best = Plurality(count: values.count, at: index, tieBreaks: broken) { position in
-      values.read(at: position) { $0.content }
+      values[position].content
     } supporters: { content in
       leadership.fast.possibleEntries.voteCount(at: index, for: content, among: voters) + (ownVote == content ? 1 : 0)
     }
     guard let best else { return LeaderChoice() }
-    let entry: Entry = values.read(at: best.position) { Entry(content: $0.content, data: $0.data) }
+    let entry = Entry(content: values[best.position].content, data: values[best.position].data)
     return LeaderChoice(hasValue: true, entry: entry, ownSlot: ownVote ?? .none)
   }
 }

@@ -15,6 +15,9 @@ package struct DirectEvidence: Hashable, Sendable {
 
   package init() {}
 
+  @inline(__always)
+  var isEmpty: Bool { released == 0 && acknowledgements.isEmpty && votes.runs.isEmpty }
+
   /// The highest index that `node` has acknowledged, or 0.
   package func acknowledged(by node: NodeID) -> LogIndex { acknowledgements.first { $0.node == node }?.index ?? 0 }
 

@@ -28,20 +28,32 @@ extension Replica {
     guard tracker.progress.position(of: voter) != nil else { return }
     let commit: LogIndex = log.knownCommit
     let end: LogIndex = windowEnd(behind: log.lastIndex)
-    for vote in votes where vote.content.node == id {
-      guard vote.index > commit, vote.index <= end else { continue }
-      let result: PossibleEntries.VoteCount = direct.evidence.votes.count(voter: voter, entry: vote, digest: digest, countsRepeats: false)
-      if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(vote.index, by: voter) }
+    var start: Int = 0
+    while start < votes.count {
+      let isAwaited: Bool = votes[start].content.node == id && votes[start].index > commit && votes[start].index <= end
+      guard isAwaited else {
+        start += 1
+        continue
+      }
+      let (result, positions) = direct.evidence.votes.count(votes, from: start, through: end, of: voter, digest: digest)
+      start = positions.upperBound
+      if broken.contains(.votesCountAsAcknowledgements) { direct.evidence.acknowledge(votes[start - 1].index, by: voter) }
       guard config.recordsDecisions, case .counted = result else { continue }
-      record(.directVoteCounted(index: vote.index, voter: voter, count: directVotes(for: vote.content, at: vote.index)))
+      for vote in votes[positions] {
+        record(.directVoteCounted(index: vote.index, voter: voter, count: directVotes(for: vote.content, at: vote.index)))
+      }
     }
     commitDirectly()
   }
 
   /// Lets a follower commit, without waiting for the leader, as far as the copied acknowledgements and votes prove and the leader has
   /// permitted. Only the fast commit index advances, even on acknowledgements (rule R15).
+  @inline(__always)
   mutating func commitDirectly() {
-    guard role == .follower else { return }
+    if !direct.evidence.isEmpty && role == .follower { commitOnEvidence() }
+  }
+
+  private mutating func commitOnEvidence() {
     let before: LogIndex = log.knownCommit
     if broken.contains(.votesCommitWithoutEntry) { commitByVotesAlone() }
     if direct.evidence.released > before {
@@ -61,6 +73,7 @@ extension Replica {
   /// Commits the highest entry of this term that a majority has acknowledged, as the leader would (rule R6), but no further than the leader
   /// has permitted (`released`).
   private mutating func commitByAcknowledgements() {
+    guard direct.evidence.acknowledgements.count >= QuorumSize.classic(voters: tracker.config.voters.incoming.voters.count) else { return }
     let evidence: DirectEvidence = direct.evidence
     let index: LogIndex = min(tracker.config.voters.committedIndex { evidence.acknowledged(by: $0) }, evidence.released)
     let from: LogIndex = log.knownCommit
@@ -75,32 +88,43 @@ extension Replica {
   /// Commits each next index at which a fast quorum voted for the leader's entry. As at the leader, indexes commit in order (rule R5).
   private mutating func commitByVotes() {
     let released: LogIndex = direct.evidence.released
-    var reader = LogReader()
-    while true {
+    while log.knownCommit < released {
       let index: LogIndex = broken.contains(.directCommitOutOfOrder) ? released : log.knownCommit + 1
-      guard index > log.knownCommit, index <= released, hasFastQuorumOfCopies(at: index, &reader) else { return }
-      guard knowsVoters(through: index) else { return }
-      commitDirectly(through: index)
-      guard config.recordsDecisions, let content: ContentID = reader.label(at: index, in: &log)?.content else { continue }
-      record(.committedByVotes(index: index, count: directVotes(for: content, at: index)))
+      let entries: ArraySlice<Entry> = entriesWithFastQuorum(from: index, through: min(released, runLimit(from: index)))
+      guard let last: LogIndex = entries.last?.index, knowsVoters(through: last) else { return }
+      commitDirectly(through: last)
+      guard config.recordsDecisions else { continue }
+      for entry in entries { record(.committedByVotes(index: entry.index, count: directVotes(for: entry.content, at: entry.index))) }
     }
   }
 
-  /// Whether the votes copied to this proposer make a fast quorum for the leader's entry at `index`. It counts as ``directVotes(for:at:)``
-  /// does, but without allocating, because it runs for every copy.
-  private mutating func hasFastQuorumOfCopies(at index: LogIndex, _ reader: inout LogReader) -> Bool {
+  /// If the copies make a fast quorum for the leader's entry at `index`, returns that entry, and the following ones up to `limit` that
+  /// have the same voters.
+  private mutating func entriesWithFastQuorum(from index: LogIndex, through limit: LogIndex) -> ArraySlice<Entry> {
     let voters: NodeIDSet = tracker.config.voters.incoming.voters
     let quorum: Int = fastCommitQuorum(voters: voters.count)
-    let hasLeaderVoted: Bool = voters.contains(leader) && index <= direct.evidence.acknowledged(by: leader)
-    let leaderCount: Int = hasLeaderVoted ? 1 : 0
+    let acknowledgers: VotesByAcknowledgement = votesByAcknowledgement(of: index)
     let copyCount: Int = direct.evidence.votes.voteCount(at: index)
-    guard copyCount > 0, copyCount + leaderCount >= quorum else { return false }
-    guard let entry: Entry = reader.entry(at: index, in: &log), entry.term == term else { return false }
-    // The leader's vote is its acknowledgement, and never a copy.
-    let hasLeaderCopy: Bool = voters.contains(leader) && direct.evidence.votes.contains(entry.content, at: index, of: leader)
-    let followerCount: Int = direct.evidence.votes.voteCount(at: index, for: entry.content, among: voters) - (hasLeaderCopy ? 1 : 0)
-    return followerCount + leaderCount >= quorum && direct.evidence.votes.hasValue(matching: entry, digest: digest)
+    guard copyCount > 0, copyCount + acknowledgers.count >= quorum else { return [] }
+    let entries: [Entry] = log.run(from: index, through: min(limit, acknowledgers.last, direct.evidence.votes.endOfRun(at: index)))
+    guard !entries.isEmpty, entries[0].term == term else { return [] }
+    let content: ContentID = entries[0].content
+    var holders: Int = voters.count { direct.evidence.hasVote(of: $0, for: content, at: index, acknowledgers) }
+    if broken.contains(.proposerCountedTwice) && acknowledgers.proposer == id && direct.evidence.votes.vote(of: id, at: index) == content {
+      holders += 1
+    }
+    return holders >= quorum ? entries[..<direct.evidence.votes.countWithSameVoters(entries, digest: digest)] : []
   }
+
+  /// Finds which of the leader and this proposer have acknowledged `index`. For these two, that counts as a vote (rules E6.3, E6.5).
+  @inline(__always)
+  private func votesByAcknowledgement(of index: LogIndex) -> VotesByAcknowledgement {
+    direct.evidence.votesByAcknowledgement(of: index, leader: leader, proposer: votesByOwnAcknowledgement ? id : nil)
+  }
+
+  /// Whether this node's acknowledgement of its own proposal counts as its vote (rule E6.5).
+  @inline(__always)
+  package var votesByOwnAcknowledgement: Bool { !config.rules.legacy.writesOwnProposalsTwice }
 
   /// Marks the entries up to `index` as committed on this follower's own count of a quorum.
   mutating func commitDirectly(through index: LogIndex) {
@@ -115,14 +139,13 @@ extension Replica {
     count { direct.evidence.acknowledged(by: $0) >= index ? true : nil }
   }
 
-  /// The voters that this node knows to have voted for its proposal, against the fast quorum. The leader's acknowledgement is its vote,
-  /// once its append has shown which value it acknowledges.
+  /// The voters that this node knows to have voted for its proposal, against the fast quorum. The leader's acknowledgement and this
+  /// node's own are votes, once the leader's append has shown which value they acknowledge.
   package func directVotes(for content: ContentID, at index: LogIndex) -> QuorumCount {
-    let evidence: DirectEvidence = direct.evidence
-    let isAcknowledged: Bool = index <= evidence.released && index <= evidence.acknowledged(by: leader)
-    let hasLeaderVoted: Bool = isAcknowledged && log.entry(at: index)?.content == content
+    let isLeadersValue: Bool = index <= direct.evidence.released && log.entry(at: index)?.content == content
+    let acknowledgers: VotesByAcknowledgement = isLeadersValue ? votesByAcknowledgement(of: index) : VotesByAcknowledgement(leader: leader)
     let voters: [NodeID] = tracker.config.voters.incoming.voters.ids
-    let agreeing: [NodeID] = voters.filter { $0 == leader ? hasLeaderVoted : evidence.votes.contains(content, at: index, of: $0) }
+    let agreeing: [NodeID] = voters.filter { direct.evidence.hasVote(of: $0, for: content, at: index, acknowledgers) }
     return QuorumCount(incoming: QuorumCount.Half(voters: voters, agreeing: agreeing, needed: fastCommitQuorum(voters: voters.count)))
   }
 }

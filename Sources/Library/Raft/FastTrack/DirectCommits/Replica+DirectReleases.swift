@@ -22,13 +22,15 @@ extension Replica {
     return leadership.direct.askers.contains(entry.content.node)
   }
 
-  /// Rule E6.1: lets a follower commit the entry that the leader has just appended for it. The fast track must be open, so that every
-  /// configuration change up to this entry is committed, and the follower can count with the same voters as the leader.
-  mutating func releaseLastEntry(to proposer: NodeID, _ leadership: inout Leadership) {
+  /// Rule E6.1: lets a follower commit the entries that the leader has just appended for it. The fast track must be open, so that every
+  /// configuration change up to them is committed, and the follower can count with the same voters as the leader.
+  mutating func releaseEntries(from first: LogIndex, to proposer: NodeID, _ leadership: inout Leadership) {
     guard proposer != id, tracker.progress.position(of: proposer) != nil else { return }
     guard closedReason(&leadership) == nil || broken.contains(.releasesWhileClosed) else { return }
-    leadership.direct.release(log.lastIndex, to: proposer)
-    record(.indexReleased(index: log.lastIndex, proposer: proposer))
+    for index in first...log.lastIndex {
+      leadership.direct.release(index, to: proposer)
+      record(.indexReleased(index: index, proposer: proposer))
+    }
     copyAcknowledgement(of: log.lastIndex, to: proposer)
   }
 

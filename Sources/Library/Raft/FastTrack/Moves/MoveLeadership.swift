@@ -9,11 +9,30 @@ package struct MoveLeadership: Hashable, Sendable {
 
   /// The other members whose latest response said that they have the setting.
   package internal(set) var supporters = NodeIDSet()
-  /// The other members that have not answered this leader, and that an earlier leader's offer covered.
+  /// The other members whose latest response said that they lack it.
+  package internal(set) var objectors = NodeIDSet()
+  /// Only in replays of 0.11 and earlier: the silent members that an earlier leader's offer covered.
   package internal(set) var presumedSupporters = NodeIDSet()
   package internal(set) var isOffered: Bool = false
   package internal(set) var waiting: [Waiting] = []
   var memories: [MoveMemory] = []
+
+  /// Notes whether a member has answered with the setting, and returns whether that is news.
+  mutating func noteAnswer(of member: NodeID, supports: Bool) -> Bool {
+    let isKnown: Bool = supports ? supporters.contains(member) : objectors.contains(member)
+    if isKnown { return false }
+    supporters.remove(member)
+    objectors.remove(member)
+    if supports { supporters.insert(member) } else { objectors.insert(member) }
+    return true
+  }
+
+  /// Forgets the answers of all nodes but `members`.
+  mutating func keepAnswers(of members: [NodeID]) {
+    supporters = NodeIDSet(members.filter(supporters.contains))
+    objectors = NodeIDSet(members.filter(objectors.contains))
+    presumedSupporters = NodeIDSet(members.filter(presumedSupporters.contains))
+  }
 
   /// Whether this leader has already moved the proposal to a later index, or has refused to.
   func verdict(on content: ContentID) -> MoveMemory.Verdict {

@@ -64,7 +64,7 @@ extension Replica {
     record(.moved(content: proposal.content, from: proposal.index, to: entry.index))
     record(.appended(index: entry.index, term: term, content: entry.content, cause: .proposal))
     appendStamped(CollectionOfOne(entry))
-    if leadership.direct.askers.contains(entry.content.node) { releaseLastEntry(to: entry.content.node, &leadership) }
+    if leadership.direct.askers.contains(entry.content.node) { releaseEntries(from: entry.index, to: entry.content.node, &leadership) }
     return true
   }
 }

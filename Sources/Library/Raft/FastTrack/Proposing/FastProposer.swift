@@ -49,7 +49,7 @@ package struct FastProposer: Hashable, Sendable {
   package var taken: LogIndex = 0
   /// Whether the leader of this term offers to move losing proposals (rule E10.2).
   package internal(set) var isMoveOffered: Bool = false
-  /// Whether the last leader that this node heard from, or was, offered moves. It is false without `ProtocolRules.avoidsDelays`.
+  /// Only in replays of 0.11 and earlier: whether the last leader that this node heard from, or was, offered moves.
   package internal(set) var wasMoveOffered: Bool = false
   /// The highest index that moved entries of the proposals in flight are expected to take (rule L6).
   package internal(set) var reserved: LogIndex = 0

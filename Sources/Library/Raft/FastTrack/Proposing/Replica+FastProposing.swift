@@ -86,20 +86,46 @@ extension Replica {
       record(.fastProposed(index: entries[position].index, content: entries[position].content, attempt: 1))
     }
     let content = entries[0].content
-    broadcastProposal(entries, moveTerm: moveTerm)
+    if writesOnce {
+      sendProposal(entries, moveTerm: moveTerm)
+      if broken.contains(.ownSlotUnwritten) { holdWithoutWriting(entries) }
+    } else {
+      broadcastProposal(entries, moveTerm: moveTerm)
+    }
     return content
+  }
+
+  /// Whether this node sends a new proposal without storing it (rule E6.5). It cannot commit directly before the leader's append is in its
+  /// log, and a write of the slot would only delay that one. The other voters must be able to form a fast quorum without it.
+  private var writesOnce: Bool {
+    guard asksForDirectCommits, !config.rules.legacy.writesOwnProposalsTwice else { return false }
+    let voterCount: Int = tracker.config.voters.incoming.voters.count
+    return voterCount - 1 >= QuorumSize.fast(voters: voterCount)
+  }
+
+  /// For observers: the proposals that this node has sent without storing them, at indexes where it holds nothing else.
+  package var unstoredProposals: [Entry] {
+    guard !proposer.inFlight.isEmpty, writesOnce else { return [] }
+    let firstAttempts: [Entry] = proposer.inFlight.filter { $0.attempt == 1 }.map { $0.entry }
+    return firstAttempts.filter { $0.index > log.lastIndex && !slots.isFilled(at: $0.index) }
   }
 
   /// Sends consecutive entries to every node, including this one.
   mutating func broadcastProposal(_ entries: [Entry], moveTerm: Term = 0) {
-    var message = Message(kind: .fastProposal, from: id, index: entries[0].index, entries: entries)
+    sendProposal(entries, moveTerm: moveTerm)
+    handleFastProposal(proposal(of: entries, to: noNode, moveTerm: moveTerm))
+  }
+
+  /// Sends consecutive entries to every other node.
+  private mutating func sendProposal(_ entries: [Entry], moveTerm: Term) {
+    for node in tracker.progress.ids where node != id { send(proposal(of: entries, to: node, moveTerm: moveTerm)) }
+  }
+
+  @inline(__always)
+  private mutating func proposal(of entries: [Entry], to node: NodeID, moveTerm: Term) -> Message {
+    var message = Message(kind: .fastProposal, to: node, from: id, index: entries[0].index, entries: entries)
     message.wantsDirectCommit = asksForDirectCommits
     message.moveTerm = moveTerm
-    for node in tracker.progress.ids where node != id {
-      var copy = message
-      copy.to = node
-      send(copy)
-    }
-    handleFastProposal(message)
+    return message
   }
 }

@@ -45,8 +45,8 @@ extension Replica {
 
   /// Returns the values whose payloads the leader has, and which it can therefore append. A payload comes either from a vote or from the
   /// leader's own self-approved entry.
-  mutating func withPayloads(_ values: ValueList, slot: Entry?) -> ValueList {
-    var complete = ValueList()
+  mutating func withPayloads(_ values: [Entry], slot: Entry?) -> [Entry] {
+    var complete: [Entry] = []
     for value in values {
       if value.lacksPayload, let slot, slot.content == value.content {
         requireSamePayload(slot, value)

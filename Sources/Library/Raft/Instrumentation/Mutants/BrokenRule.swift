@@ -407,6 +407,15 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   case handoverFollowsNewTerm
   /// Breaks E10.2: a leader offers moves before a fast quorum has answered it.
   case movesOfferedWithoutQuorum
-  /// Breaks E10.2: a leader presumes that a silent member allows moves, although it has seen no offer.
+  /// Breaks E10.2 of release 0.11: a leader presumes that a silent member allows moves, although it has seen no offer.
   case silenceAllowsMoves
+  /// Breaks E10.2: a leader offers moves although a member has answered without the setting.
+  case movesOfferedDespiteObjection
+
+  // MARK: Writing once
+
+  /// Breaks E6.5: a proposer keeps its proposal in a slot without writing it.
+  case ownSlotUnwritten
+  /// Breaks E6.5: a proposer counts both its own vote and its own acknowledgement toward a fast quorum.
+  case proposerCountedTwice
 }

@@ -33,8 +33,8 @@ extension Replica {
   private mutating func falsifiedFastCommit(_ leadership: inout Leadership) -> FastCommit? {
     let votes: PossibleEntries = leadership.fast.possibleEntries
     let skippedTo: LogIndex? = broken.contains(.fastCommitOutOfOrder) ? indexCommittedOutOfOrder(votes) : nil
-    var reader = LogReader()
-    guard var commit: FastCommit = fastCommit(at: skippedTo ?? log.knownCommit + 1, &reader, &leadership) else { return nil }
+    let index: LogIndex = skippedTo ?? log.knownCommit + 1
+    guard var commit: FastCommit = fastCommit(at: index, through: index, &leadership) else { return nil }
     if broken.contains(.fastCommitOfOlderTerm) { commit.isOfThisTerm = true }
     commit.holders += falseHolderCount(of: commit, votes)
     if broken.contains(.acknowledgementsCountAsVotes) {

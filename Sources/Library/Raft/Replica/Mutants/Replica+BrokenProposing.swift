@@ -7,6 +7,14 @@ extension Replica {
     if broken.contains(.loserAimsAgain) { loss.response = policies.retry }
     return loss
   }
+
+  /// Injects the bug `ownSlotUnwritten` for tests: a proposer puts its new proposals into its slots, but only in memory.
+  mutating func holdWithoutWriting(_ proposals: [Entry]) {
+    for proposal in proposals {
+      slots.holdWithoutWriting(Entry(term: term, index: proposal.index, insertedBy: .self, content: proposal.content, data: proposal.data))
+      refreshSlot(at: proposal.index)
+    }
+  }
 }
 
 extension BrokenRules {

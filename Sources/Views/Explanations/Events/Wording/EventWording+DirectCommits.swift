@@ -22,7 +22,9 @@ extension EventWording {
     let name = nodeName(node)
     let votes = "\(count.agreeing.count) of \(count.incoming.voters.count) votes (\(count.incoming.needed) needed)"
     return line(node, "commits \(committedValues(node, index, index)) directly, on the fast track: it has \(votes)", .fastCommit, .e6)
-      .because("\(name) has counted votes from \(nodeNames(count.agreeing)). A leader's acknowledgement counts as its vote.")
+      .because(
+        "\(name) has counted votes from \(nodeNames(count.agreeing)). The leader's ack counts as its vote, and so does the proposer's."
+      )
       .inGeneral(
         "The leader has appended this value for a direct commit, and all earlier indexes are committed, so every later leader keeps it."
       )
@@ -62,12 +64,12 @@ extension EventWording {
 
   func movesOffered(_ node: NodeID) -> Line {
     line(node, "offers to move the losers of collisions", .neutral, .e10)
-      .because("Every member has said that it allows moves, to this leader or to an earlier one.")
+      .because("A fast quorum has answered it, and no member has answered without allowing moves.")
   }
 
   func movesWithdrawn(_ node: NodeID) -> Line {
     line(node, "stops offering to move the losers of collisions", .neutral, .e10)
-      .because("A leader offers moves only while it has other members, and all of them say that they allow moves.")
+      .because("The leader cannot rely on every member to follow the rules for moved entries.")
   }
 
   func moved(_ node: NodeID, _ content: ContentID, _ from: LogIndex, _ to: LogIndex) -> Line {
