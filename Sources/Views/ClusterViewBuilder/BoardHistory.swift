@@ -101,7 +101,7 @@ package struct BoardHistory: Hashable, Sendable {
       add(.earlierRival, "has", at: node, record, content: held)
     case .slotRefused(_, let proposed, .covered(_, let held)) where held != proposed:
       add(.earlierRival, "has", at: node, record, content: held)
-    case .slotRefused(_, _, .gateClosed), .slotRefused(_, _, .beyondWindow): add(.refusal, "no vote", at: node, record)
+    case .slotRefused(_, _, .gateClosed), .slotRefused(_, _, .beyondWindow): add(.refusal, "abstains", at: node, record)
     default: break
     }
   }

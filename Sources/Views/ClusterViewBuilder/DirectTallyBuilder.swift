@@ -42,7 +42,8 @@ struct DirectTallyBuilder {
     tally.options = [option]
     if track == .fast { tally.ackingLeader = wait.proposer.leader }
     // It is normal for the append to be outstanding while copies are too.
-    let isReleaseLost = cluster.running(wait.proposer.leader) == nil && !wait.isReleaseInFlight
+    let isCutOff = cluster.network.isCut(Link(from: wait.proposer.leader, to: id))
+    let isReleaseLost = isCutOff || (cluster.running(wait.proposer.leader) == nil && !wait.isReleaseInFlight)
     if let obstacle = wait.obstacle, obstacle != .releaseNotReceived || count.isReached || isReleaseLost {
       tally.note = Self.counter(id) + "; " + Self.note(for: obstacle)
       tally.reservations = [Self.note(for: obstacle), Self.briefNote(for: obstacle, leader: wait.proposer.leader)]

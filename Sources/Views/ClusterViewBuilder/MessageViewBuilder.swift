@@ -161,7 +161,7 @@ package struct MessageViewBuilder {
   private static func sharedLabel(of message: Gist, _ content: MessageView.Content) -> Fan.Label? {
     switch message.kind {
     case .append where message.entries.isEmpty: Fan.Label("append", "commit \(max(message.commit, message.fastCommit))")
-    case .fastVote where message.reject && message.hasHint: Fan.Label("no vote", content.detail)
+    case .fastVote where message.reject && message.hasHint: Fan.Label("abstain", content.detail)
     case .fastVote: Fan.Label(content.verb, content.detail)
     case .vote: Fan.Label("request", "vote t\(message.term)")
     case .voteResponse: Fan.Label("vote", "reply")

@@ -32,7 +32,11 @@ package enum NodeField: String, CaseIterable, Sendable {
     let isFast = cluster.settings.fastPath
     let hasApplication = node.isAlive || cluster.settings.isApplicationDurable
     switch self {
-    case .role: return node.raft.map { $0.role == .follower && $0.replica.isLearner ? "learner" : Self.name(of: $0.role) } ?? "crashed"
+    case .role:
+      guard let raft = node.raft else { return "crashed" }
+      // A new learner's log does not say yet that it is one.
+      let isLearner = raft.role == .follower && (raft.replica.isLearner || MembershipView(cluster).standing(of: id) == .learner)
+      return isLearner ? "learner" : Self.name(of: raft.role)
     case .leader: return node.raft.map { $0.replica.leader.ifAny.map(nodeName) ?? "unknown" } ?? ""
     case .commitIndex: return node.raft.map { "\($0.replica.log.committed)" } ?? ""
     case .fastCommit: return node.raft.map { Self.fastCommit(of: $0.replica, isFast: isFast) } ?? ""

@@ -47,7 +47,7 @@ import Testing
     let story = try Story(
       "nodes=3 classic",
       "campaign 1\nsettle\npropose 1 a\nsettle\ncrash all\nwipe 1\nwipe 2\nrestart all\ncampaign 1\ndeliver 1>2\ndeliver 2>1")
-    let line = try story.line { $0.hasPrefix("SAFETY BROKEN BY A DISK FAULT (one-leader)") }
+    let line = try story.line { $0.hasPrefix("SAFETY BROKEN BY A DISK FAULT (two leaders in one term)") }
     #expect(line.text.contains("S1's disk came back empty") && line.text.contains("S2's disk came back empty"))
     let elected = try why(story, "becomes the leader of term 1")
     #expect(

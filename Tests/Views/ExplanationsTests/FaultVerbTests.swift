@@ -30,7 +30,7 @@ import Testing
       try story.line { $0.contains("lost writes that it had acknowledged") }.text.contains(
         "its last log index went from 2 to 1"))
     let line = try story.line { $0.contains("leader-completeness") }
-    #expect(line.text.hasPrefix("SAFETY BROKEN BY A DISK FAULT (leader-completeness)") && line.text.contains("S2's disk"))
+    #expect(line.text.hasPrefix("SAFETY BROKEN BY A DISK FAULT (a committed entry is lost)") && line.text.contains("S2's disk"))
     #expect(story.run.cluster.violations.allSatisfy { $0.diskFault != nil })
   }
 
@@ -39,7 +39,7 @@ import Testing
       "nodes=3 classic break=logsNotCompared",
       "campaign 1\nsettle\ncrash 3\nwipe 3\nrestart 3\ncampaign 3")
     #expect(story.run.cluster.diskFaults.count == 1)
-    #expect(try story.line { $0.contains("one-vote") }.text.hasPrefix("SAFETY BROKEN (one-vote)"))
+    #expect(try story.line { $0.contains("two votes") }.text.hasPrefix("SAFETY BROKEN (two votes in one term)"))
   }
 
   @Test("A wiped disk forgets its vote, and no line mentions a nonexistent node") func forgottenVote() throws {

@@ -183,19 +183,19 @@ struct TallySentence {
     let counter = tally.counter.map(view.name) ?? "it"
     guard let kept = tally.options.first(where: { !$0.hasLost && !$0.isAbsence }), let rule = tally.thresholds.first else {
       guard let quorum = tally.reportQuorum else { return ["reported to \(counter)"] }
-      let hold = quorum == 1 ? "holds" : "hold"
-      let duty = "\(counter) must keep a value that \(quorum) of its voters \(hold)"
-      let rule = "keep what \(counted(quorum, "voter")) \(hold)"
+      let report = quorum == 1 ? "reports" : "report"
+      let duty = "\(counter) must keep a value that \(quorum) of its voters \(report)"
+      let rule = "keep what \(counted(quorum, "voter")) \(report)"
       let forms = [duty, "\(counter) must " + rule, "must " + rule]
       return (tally.outcome == .open ? forms.map { "if elected, " + $0 } : []) + forms
     }
     let value = name(kept.label)
     if rule.isReached {
       let duty = "\(counter) must keep \(value)"
-      let hold = rule.count == 1 ? "holds" : "hold"
+      let report = rule.count == 1 ? "reports" : "report"
       let need = rule.count > rule.needed ? ", \(rule.needed) needed" : ""
       let holders = ["\(rule.count) of its voters", counted(rule.count, "voter"), "\(rule.count)"]
-      return holders.map { "\(duty): \($0) \(hold) it\(need)" } + [duty]
+      return holders.map { "\(duty): \($0) \(report) it\(need)" } + [duty]
     }
     let choice = "\(counter) keeps \(value)"
     let reports: String = "\(counted(rule.count, "voter")) reported it"

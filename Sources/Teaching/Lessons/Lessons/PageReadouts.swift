@@ -80,7 +80,7 @@ package struct PageReadouts: Hashable, Sendable {
     case .members: return Self.members(run.membership)
     case .quorums: return Self.quorums(run.membership, isFast: run.settings.fastPath)
     case .snapshots: return Self.snapshots(in: cluster)
-    case .checks: return "Failed safety checks: " + ((try? run.answer(.cluster(.broken))) ?? "")
+    case .checks: return "Failed safety checks: " + Self.failedChecks(in: cluster)
     case .rules: return Self.list("Broken on purpose: ", run.settings.mutants.map { $0.title })
     case .forecast, .fields: return nil
     case .client: return request(in: run)?.clientAction.map { "A client " + $0 }
@@ -197,6 +197,11 @@ package struct PageReadouts: Hashable, Sendable {
     if members.isJoint { return "Needed: \(members.classicQuorumOutgoing) of \(members.votersOutgoing.count) old and \(majority) new" }
     return isFast
       ? "Quorums: classic \(majority), fast \(members.fastQuorum) of \(members.voters.count)" : "A majority is \(majority) voters"
+  }
+
+  private static func failedChecks(in cluster: Cluster) -> String {
+    let names = Set(cluster.violations.map { $0.plainName }).sorted()
+    return names.isEmpty ? "none" : names.joined(separator: "; ")
   }
 
   private static func snapshots(in cluster: Cluster) -> String? {

@@ -11,6 +11,6 @@ extension Violation {
     "durable-applies": "applied before it was on disk", "no-halt": "a node halted", "linearizable": "a read got a wrong value",
   ]
 
-  /// What the screen calls it. Only scenarios and explanations use the name of its checker.
+  /// What the screen calls it. Only scenarios and exported data use the name of its checker.
   package var plainName: String { Self.plainNames[checker] ?? checker }
 }

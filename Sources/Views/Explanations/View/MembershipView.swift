@@ -31,7 +31,7 @@ package struct MembershipView: Hashable, Sendable {
   /// closed until then (rule R14).
   package var barrier: LogIndex?
 
-  init(_ cluster: Cluster) {
+  package init(_ cluster: Cluster) {
     let leader: SimulatedNode? = cluster.leaderNode
     let source: SimulatedNode? = leader ?? cluster.nodes.max { $0.application.appliedIndex < $1.application.appliedIndex }
     let state: ConfState = source?.raft?.replica.tracker.config.confState ?? source?.confState ?? cluster.initialConfState

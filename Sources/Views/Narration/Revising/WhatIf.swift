@@ -71,7 +71,7 @@ package struct WhatIf: Reviser {
     let settings: ClusterSettings
     do { settings = try ScenarioSettings.changing(run.settings, by: words) } catch { throw CommandFailure(.syntax, error.description) }
     command = "replay \(words)"
-    premise = settings == run.settings ? "With the same settings" : "With \(words)"
+    premise = Self.premise(changing: run.settings, to: settings, by: words)
     origin = run.bookmark
     original = run.moved(to: last)
     lastSharedEvent = 0
@@ -79,6 +79,14 @@ package struct WhatIf: Reviser {
     changed = ActionRepeater(repeating: run, through: last, with: settings)
     unchanged = ActionRepeater(repeating: run, through: last, with: run.settings)
     repeater = changed
+  }
+
+  private static func premise(changing old: ClusterSettings, to new: ClusterSettings, by words: String) -> String {
+    if new == old { return "With the same settings" }
+    var withOldRules = new
+    withOldRules.mutants = old.mutants
+    guard withOldRules == old else { return "With \(words)" }
+    return new.mutants.isEmpty ? "With every rule on" : "If " + new.mutants.map { $0.title }.joined(separator: ", and ")
   }
 
   private static func failure(toSkip event: Int, in run: Run) -> CommandFailure {

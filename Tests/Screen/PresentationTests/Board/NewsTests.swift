@@ -140,7 +140,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=41052 recommended")).run))
     driver.type(":contend 2 a 3 b\n}")
     let picture = driver.picture(150, 45)
-    #expect(picture.contains("no vote") && !picture.contains(" for  "), "\(picture)")
+    #expect(picture.contains("abstain") && !picture.contains(" for  "), "\(picture)")
   }
 
   @Test func aWaitThatIsShorterThanAnElectionIsNotTheCause() throws {

@@ -119,6 +119,12 @@ import Testing
     #expect(!found.contains { $0.contains("to commit") && $0.contains("in flight") }, "\(found)")
   }
 
+  @Test func aProposerThatIsCutOffFromItsLeaderPromisesNoCommit() throws {
+    let found = try sentences("recommended", "campaign 1; settle; isolate 1; propose 2 x; deliver all MsgFastProp")
+    let own = found.filter { $0.hasPrefix("proposer S2") }
+    #expect(!own.isEmpty && own.allSatisfy { $0.contains("but it needs the leader's append") }, "\(found)")
+  }
+
   @Test func nobodyWaitsForNodesInALaterTerm() throws {
     let commands =
       "campaign 1; settle; crash 2; partition 1 2 | 3 4 5; propose 1 x; drop all; campaign 3; deliver all MsgVote; drop all; heal"

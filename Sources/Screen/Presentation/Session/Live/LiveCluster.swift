@@ -65,7 +65,7 @@ struct LiveCluster: Sendable {
     lastScanned = 0
     hasAnnouncedDiscarding = true
     if let violation = retention.firstViolation {
-      return [.forgetEvents, .problem("\(violation.checker) was violated earlier: \(violation.explanation)")]
+      return [.forgetEvents, .problem("An earlier safety violation: \(violation.plainName). \(violation.explanation)")]
     }
     guard isNews else { return [.forgetEvents] }
     let discarded = hadUserWork ? "older events, branches and marks" : "older events"

@@ -221,7 +221,7 @@ struct EventWording {
     let basis: String = list(
       (rules.isEmpty ? [violation.rule] : rules.map { $0.phrase }) + (isRaft ? [] : ["disks that never lose acknowledged writes"]))
     let property: String = Invariants.property(of: violation.checker, fastPath: settings.fastPath)
-    let title: String = "SAFETY BROKEN\(isRaft ? "" : " BY A DISK FAULT") (\(violation.checker))"
+    let title: String = "SAFETY BROKEN\(isRaft ? "" : " BY A DISK FAULT") (\(violation.plainName))"
     let fault: String = violation.diskFault.map { ". The cause is that \($0)" } ?? ""
     return line(nil, "\(title): \(violation.explanation)\(fault)\(note)", .violation, rule)
       .because("\(violation.explanation). This violates the invariant “\(property)” That invariant relies on \(basis).\(mutants.joined())")

@@ -22,6 +22,12 @@ import Testing
     #expect(run.settings.fastPath)
   }
 
+  @Test func aBrokenRuleIsNamedInPlainWords() {
+    driver.type("p\n:settle\n:replay break=M2\n")
+    driver.wait(1000)
+    #expect(driver.words().contains("If a simple majority"), "\(driver.words())")
+  }
+
   @Test func aCommandOffersTheSettingThatItNeeds() {
     driver.type("p\n:settle\n:stall 3\n")
     #expect(driver.words().contains("Replay with slow-disks?"))
