@@ -271,7 +271,7 @@ struct HarmlessInputTests {
     try terminal.send("p\r\t")
     try terminal.wait(for: "Enter deliver")
     try terminal.click("Tab pane")
-    try terminal.wait(for: "╭─ Votes")
+    try terminal.wait(for: "─ Votes")
   }
 
   @Test func theHelpOpensOnOneScreen() throws {

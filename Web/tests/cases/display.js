@@ -111,9 +111,9 @@ export const cases = {
 
   async "text can be selected with the mouse"(open) {
     const tab = await open();
-    const start = await tab.locate("fastraft shows how");
-    await tab.drag({ ...start, x: start.x - 0.4 * start.cell }, { ...start, x: start.x + 13.5 * start.cell });
-    assert.equal(await tab.run(() => String(getSelection())), "fastraft shows");
+    const start = await tab.locate("Welcome to fastraft");
+    await tab.drag({ ...start, x: start.x - 0.4 * start.cell }, { ...start, x: start.x + 9.5 * start.cell });
+    assert.equal(await tab.run(() => String(getSelection())), "Welcome to");
   },
 
   async "headlines, lessons and dialogs are announced"(open) {

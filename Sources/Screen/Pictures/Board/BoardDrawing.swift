@@ -97,7 +97,7 @@ package struct BoardDrawing {
       TalliesDrawing(counts, view, valueLength: length, nameWidth: layout.nameWidth, in: area)
     }
     var badges = NodeBadges(view: view, look: look, contents: contents, values: values, glyphs: canvas.glyphs)
-    badges.countersWithRows = tallies(in: layout.tallies).counters
+    badges.countersWithRows = tallies(in: layout.tallies(for: counts, mayTakeLineAbove: false)).counters
     let nodes = NodeColumn(badges: badges, layout: layout)
     let partition = PartitionDrawing(view: view, layout: layout)
 
@@ -123,17 +123,18 @@ package struct BoardDrawing {
     func leftOut(beside tallies: TalliesDrawing) -> [StyledText] {
       look.traits.showsAsides ? LeftOut(waves?.leftOut ?? [], tallyCount: tallies.leftOutCount).forms : []
     }
-    var drawing = tallies(in: layout.tallies)
+    let isLineAboveFree = line.isEmpty && canvas.isBlank(layout.lineAboveTallies)
+    let drawing = tallies(in: layout.tallies(for: counts, mayTakeLineAbove: isLineAboveFree))
+    drawing.draw(on: &canvas)
     line.draw(layout.leftOut == nil ? leftOut(beside: drawing) : [], on: &canvas)
-    if drawing.leftOutCount > 0 && canvas.isBlank(layout.lineAboveTallies) { drawing = tallies(in: layout.tallestTallies) }
     if let place = layout.leftOut {
       canvas.write(firstOf: leftOut(beside: drawing), aligned: .right, in: canvas.blankEnd(of: place))
     }
-    drawing.draw(on: &canvas)
-    if let place = layout.legend(belowTallyCount: drawing.rowCount) {
+    if let place = layout.legend(below: drawing.drawnArea) {
       let explainsMessages = waves.map { look.traits.legend == .always || !$0.slots.isEmpty } ?? false
       var legend = BoardLegend(view, contents, logs: logs, glyphs: canvas.glyphs)
-      if explainsMessages { legend.addFates(in: view, spellsBlocked: usesPaperNames) }
+      let mayBlock = look.traits.legend == .always || view.network != NetworkView() || view.nodes.contains { !$0.isRunning }
+      if explainsMessages { legend.addFates(in: view, explainsBlocked: mayBlock && !usesPaperNames) }
       if look.traits.showsAsides && logs != nil { legend.addFineMarks() }
       legend.draw(in: place, on: &canvas)
     }

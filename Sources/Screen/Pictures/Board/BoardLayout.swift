@@ -62,7 +62,7 @@ struct BoardLayout {
     var count = max(columnCount(in: free / 2), LogFrame.countMin)
     if look.traits.fillsRoom { count = min(count, columnCount(in: free - lessonWavesWidth)) }
     if let length = look.stage?.logLength, length > 0 { count = min(count, max(length, audienceColumnCount)) }
-    if look.traits.showsFewIndexes { count = audienceColumnCount }
+    if look.traits.showsFewIndexes { count = max(min(look.stage?.namedIndexCount ?? 0, count), audienceColumnCount) }
     return min(LogFrame.foldWidth + max(count, 1) * entries.pitch, free)
   }
 
@@ -86,14 +86,26 @@ struct BoardLayout {
     return area.rows(area.height > Self.tallyRowsBeforeMargin ? 1 : 0)
   }
 
-  /// The tallies may take this line too while nothing else is on it.
   var lineAboveTallies: Rect { rows.footer.rows(0, count: tallies.y - rows.footer.y) }
-  var tallestTallies: Rect { rows.footer.rows(0, count: tallies.maxY - rows.footer.y).columns(1) }
+
+  /// The usual place, and more for counts that are still open: first the line above it, and then the legend's.
+  func tallies(for counts: BoardTallies, mayTakeLineAbove: Bool) -> Rect {
+    var area = tallies
+    // Without a place in the header, that line has to count what is left out.
+    let needsLineForCount = leftOut == nil && counts.leftOutCount(afterRows: rows.footer.height) > 0
+    if counts.rows.count > area.height && mayTakeLineAbove && !needsLineForCount {
+      area = rows.footer.rows(0, count: area.maxY - rows.footer.y).columns(1)
+    }
+    if counts.leftOutCount(afterRows: area.height) > 0 { area.height = rows.footer.maxY - area.y }
+    return area
+  }
 
   /// Nil if there is no legend, or if the tallies have taken its line.
-  func legend(belowTallyCount count: Int) -> Rect? {
-    guard legendRule != .never, !footer.isEmpty, keepsRowForLegend || count < tallies.height else { return nil }
-    return footer.row(footer.height - 1)
+  func legend(below tallies: Rect) -> Rect? {
+    guard legendRule != .never, !footer.isEmpty, tallies.maxY < footer.maxY else { return nil }
+    // A lesson's text begins on the next line, and needs a margin.
+    let hasMargin = legendRule == .ifRoom && max(tallies.maxY, footer.y) < footer.maxY - 1
+    return footer.row(footer.height - (hasMargin ? 2 : 1))
   }
 
   /// The part of a screen row from the left margin to a screen column.

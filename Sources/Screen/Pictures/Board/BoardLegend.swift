@@ -13,35 +13,40 @@ struct BoardLegend {
   init(_ view: ClusterView, _ contents: BoardContents, logs: LogsDrawing?, glyphs: GlyphSet) {
     if let logs { states = Self.states(in: logs, glyphs) }
     let applied = Set(view.stores?.stores.filter { $0.isRunning }.map { $0.appliedIndex } ?? [])
-    if logs == nil && contents.hasStores && applied.count > 1 { states = [StyledText("out of date", StoresTable.staleStyle)] }
+    guard logs == nil && contents.hasStores && applied.count > 1 else { return }
+    states = [StyledText("value", StoresTable.staleStyle) + StyledText(" out of date", .dim)]
   }
 
-  mutating func addFates(in view: ClusterView, spellsBlocked: Bool) {
+  mutating func addFates(in view: ClusterView, explainsBlocked: Bool) {
     guard view.nodes.count > 1 else { return }
     fates = [StyledText("▶ arrived", .dim), StyledText("▷ in flight", .dim)]
     if !view.isComplete {
       fates.append(StyledText("? not reported", .dim))
-    } else if !spellsBlocked {
-      fates.append(StyledText("ø", .linkCut) + StyledText(" blocked", .dim))
+    } else if explainsBlocked {
+      fates.append(StyledText("ø blocked", .dim))
     }
   }
 
   mutating func addFineMarks() { fineMarks = ["≠ conflicts", "⋮ left out"].map { StyledText($0, .dim) } }
 
+  /// A page explains only the states that it has.
   private static func states(in logs: LogsDrawing, _ glyphs: GlyphSet) -> [StyledText] {
-    let isClassic = logs.view.fastTrack == .unsupported
-    let name = isClassic ? "uncommitted" : "leader-approved"
-    var approved = StyledText("[\(name)]", .leaderApproved)
-    if logs.coloursByTerm, let term = openTerm(in: logs) {
-      approved = StyledText("t\(term)", .block(term.role)) + StyledText(" " + name, .dim)
+    func explains(_ isInState: (LogCell) -> Bool) -> Bool {
+      !logs.look.hasText || logs.view.nodes.contains { $0.cells.contains { $0.hasEntry && isInState($0) } }
     }
-    let committed = StyledText(glyphs.tick + " committed", .committedFast)
-    return (isClassic ? [] : [StyledText("(self-approved)", .selfApproved)]) + [approved, committed]
+    let isClassic = logs.view.fastTrack == .unsupported
+    var states: [StyledText] = []
+    if !isClassic && explains({ $0.isSelfApproved }) { states.append(entry("(", "self-approved", ")", .selfApproved)) }
+    if !logs.frame.entries.isTermOnly && explains({ !$0.isSelfApproved && $0.state != .committed }) {
+      states.append(entry("[", isClassic ? "uncommitted" : "leader-approved", "]", .leaderApproved))
+    }
+    if explains({ $0.state == .committed }) { states.append(entry(glyphs.tick, " committed", "", .committedFast)) }
+    return states
   }
 
-  /// The latest term of an uncommitted entry.
-  private static func openTerm(in logs: LogsDrawing) -> Term? {
-    logs.view.nodes.flatMap { $0.cells }.filter { $0.state != .committed }.compactMap { $0.term }.max()
+  /// Only the marks have their colour, so that the legend does not compete with the entries.
+  private static func entry(_ opening: String, _ word: String, _ closing: String, _ role: StyleRole) -> StyledText {
+    StyledText(opening, role) + StyledText(word, .dim) + StyledText(closing, role)
   }
 
   func draw(in line: Rect, on canvas: inout PictureCanvas) {

@@ -16,6 +16,8 @@ struct NoteLine {
     }
   }
 
+  var isEmpty: Bool { notes.isEmpty }
+
   mutating func add(_ texts: [StyledText]) { notes += texts }
 
   /// Comes last, and leaves alone what the line already has, such as a word under the last node.

@@ -60,12 +60,15 @@ struct LogFrame {
     Rect(x: fold.maxX + column * entries.pitch, y: y, width: entries.width, height: 1).intersection(area)
   }
 
-  /// The index of each column. The newest give way to the oldest open one, and both to what the text points at.
+  /// The index of each column. The newest give way to the oldest open one, and both to what the text names or points at.
   func indexes(of view: ClusterView, _ look: ClusterLook) -> [LogIndex] {
     func start(endingAt last: LogIndex) -> LogIndex { last > LogIndex(count) ? last - LogIndex(count) + 1 : 1 }
     var first = start(endingAt: min(look.lastIndex ?? .max, view.lastIndex))
     if look.lastIndex == nil, let needed = view.oldestOpenIndex(since: look.stepStart) { first = min(first, needed) }
     if first == 1 && look.lastIndex ?? .max > 1 && foldsFirstNoOp && view.startsWithSettledNoOp { first = 2 }
+    if look.lastIndex == nil, let named = look.stage?.namedIndexes {
+      first = max(min(first, named.lowerBound), start(endingAt: named.upperBound))
+    }
     let pointed = view.pointedIndexes(look.highlights)
     if let lowest = pointed.first, let highest = pointed.last { first = min(max(first, start(endingAt: highest)), lowest) }
     first = max(first, view.columns.first?.index ?? 1)

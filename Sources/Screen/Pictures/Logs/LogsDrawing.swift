@@ -43,7 +43,7 @@ struct LogsDrawing {
     let overwriters = rows.step == 1 ? view.nodes.filter { cell(of: $0, at: index).hasEntry } : []
     if let removed = overwriters.lazy.compactMap({ $0.removedEntry(at: index, after: look.stepStart) }).first { return trace(of: removed) }
     guard !look.traits.showsFewIndexes, let track = view.position(of: index).flatMap(view.track) else { return [] }
-    return [StyledText(track.word, track.role)]
+    return [StyledText(track.word, .dim)]
   }
 
   private func drawTitles(on canvas: inout PictureCanvas) {
@@ -91,7 +91,7 @@ struct LogsDrawing {
     let differsOnlyInTerm = view.nodes.contains {
       $0.cells[position].value == cell.value && $0.cells[position].term ?? cell.term != cell.term
     }
-    if differsOnlyInTerm {
+    if differsOnlyInTerm || (look.restsOnSubject && look.showsTerms) {
       canvas.write(firstOf: [StyledText(term, style.role)], aligned: .center, in: frame.place(column, y: y + rows.margin + 1))
     }
   }

@@ -56,12 +56,12 @@ package struct SequenceDrawing {
     let none: String = view.isComplete ? "none in flight" : "none known to be in flight"
     let title: String =
       (mode == .queue ? "Message queue: " : "Messages: ") + (counts.isEmpty ? none : counts.joined(separator: ", "))
-    let room: Rect = canvas.panel(title, isFocused: isFocused, in: rect)
-    draw(in: room, framedBy: rect, on: &canvas)
+    canvas.divider([StyledText(title, .title, .bold)], isFocused: isFocused, in: rect)
+    drawWithLegend(in: rect, on: &canvas)
   }
 
-  /// Draws the diagram inside an existing frame, and writes the diagram's legend on the frame's lower edge.
-  package func draw(in room: Rect, framedBy frame: Rect, on canvas: inout PictureCanvas) {
+  private func drawWithLegend(in pane: Rect, on canvas: inout PictureCanvas) {
+    let room = pane.inset(columns: 2, rows: 1)
     let lines: [SequenceLine] = draw(in: room, on: &canvas)
     let shown: [MessageView] = lines.flatMap { $0.messages }
     let hidden: Int = view.messages.count { $0.status.isPending } - shown.count { $0.status.isPending }
@@ -73,7 +73,7 @@ package struct SequenceDrawing {
     if shown.contains(where: { $0.status == .unknown }) { parts.append("? arrival unknown") }
     if Lanes(view, width: room.width).gutter < 8 { parts.append("numbers = delays") }
     let more: [StyledText] = hidden > 0 ? [StyledText("\(hidden) more (\(enlargeKey))", .warning)] : []
-    canvas.writeLegend(more + parts.map { StyledText($0, .dim) }, below: frame)
+    canvas.writeLegend(more + parts.map { StyledText($0, .dim) }, below: pane)
   }
 
   /// Draws the diagram without a frame, and returns the lines that were drawn.

@@ -90,11 +90,12 @@ struct NodeRows {
       let spare = room - nodeCount
       // A few nodes are worth spreading even at the cost of the titles.
       let reserve = (nodeCount > fewNodesCount ? limits.headerMax + 1 : min(limits.headerMax, 2)) + limits.footerMin
-      func roomyStep(margin: Int) -> Int {
-        min(1 + (spare - 2 * margin - limits.headerMax - limits.footerWanted) / max(gapCount, 1), limits.stepMax)
+      func roomyStep(of count: Int, margin: Int) -> Int {
+        min(1 + (room - count - 2 * margin - limits.headerMax - limits.footerWanted) / max(count - 1, 1), limits.stepMax)
       }
-      margin = roomyStep(margin: 1) >= stepForBlocks ? 1 : 0
-      step = spare - reserve < gapCount ? 1 : max(roomyStep(margin: margin), 2)
+      // Fewer nodes are no taller, so that they keep their shape when another joins or the next talk begins.
+      margin = roomyStep(of: max(nodeCount, fewNodesCount), margin: 1) >= stepForBlocks ? 1 : 0
+      step = spare - reserve < gapCount ? 1 : max(roomyStep(of: nodeCount, margin: margin), 2)
       let nodesHeight = nodeCount + (step - 1) * gapCount + 2 * margin
       headerHeight = min(max(room - nodesHeight - limits.footerMin, 1), limits.headerMax)
       height = headerHeight + nodesHeight

@@ -92,15 +92,21 @@ package struct PictureCanvas: Sendable {
     put("▌", .pointer, column: columns.upperBound, in: rect)
   }
 
-  /// Writes as many legend entries as fit on the bottom edge of a pane's frame.
+  /// Writes as many legend entries as fit on the last row of a pane.
   package mutating func writeLegend(_ entries: [StyledText], below frame: Rect) {
     let text: StyledText = StyledText.joining(entries, within: frame.width - Self.legendMargin, glyphs)
-    if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 2, in: frame) }
+    if !text.isEmpty { buffer.write(" " + text + " ", row: frame.height - 1, column: 1, in: frame) }
   }
 
-  /// Draws a pane's frame and returns its interior.
-  mutating func panel(_ title: String, isFocused: Bool, in rect: Rect) -> Rect {
-    Panel(StyledText(title, .title, .bold), isFocused: isFocused).draw(in: rect, glyphs: glyphs, on: &buffer)
+  /// Draws a line across the top of a pane, with as many headings on it as fit. Only dialogs have a whole frame.
+  ///
+  /// - Parameter margin: The columns to leave free at the right.
+  package mutating func divider(_ headings: [StyledText], margin: Int = 0, isFocused: Bool = false, in rect: Rect) {
+    guard !rect.isEmpty else { return }
+    rule("─", Style(isFocused ? .borderFocused : .border), over: rect.x..<rect.maxX, y: rect.y)
+    guard let title = headings.first else { return }
+    let rest = StyledText.joining(Array(headings.dropFirst()), within: rect.width - margin - title.columns - 5, glyphs)
+    write(" " + title + StyledText(rest.isEmpty ? "" : "  ") + rest + " ", row: 0, column: 1, in: rect)
   }
 
   mutating func draw(_ tokens: FanTokens, at time: UInt64) {

@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 import TerminalUI
 
 /// What the pictures show on a lesson's stage. They leave out every detail that the page does not talk about.
@@ -43,6 +44,10 @@ package struct StageLook: Hashable, Sendable {
   package var logLength: Int = 0
   /// The length of the longest value, for the same reason.
   package var valueLength: Int = 0
+  /// The indexes that the text names, which stay in view.
+  package var namedIndexes: ClosedRange<LogIndex>?
+  /// The most that any slide of a talk names.
+  package var namedIndexCount: Int = 0
   package var coloursByTerm: Bool = false
   /// Whether another page shows the nodes' terms.
   package var keepsRoomForTerms: Bool = true

@@ -9,7 +9,7 @@ struct BoardTallies {
   /// More tallies than any board has room for. The others are only counted.
   private static let countMax: Int = 8
   /// The tallies that have no row.
-  private(set) var restCount: Int = 0
+  private var restCount: Int = 0
 
   /// - Parameters:
   ///   - subject: The news that the headline tells.
@@ -63,6 +63,9 @@ struct BoardTallies {
     rows.insert(contentsOf: Self.uncounted(in: view, besides: view.tallies, values), at: firstDecided)
   }
 
+  /// A count that has ended is not missed, because the logs or the nodes show its result.
+  func leftOutCount(afterRows count: Int) -> Int { rows.dropFirst(count).count { !$0.isDecided } + restCount }
+
   /// Leaves out the counts of other entries, except the one with which a marked entry commits.
   private static func tallies(among tallies: [VoteTally], about indexes: [LogIndex]) -> [VoteTally] {
     let wanted = indexes + tallies.filter { indexes.contains(where: $0.covers) }.compactMap { $0.awaitedIndex }
@@ -85,7 +88,9 @@ struct BoardTallies {
     let hasRivalWon = tallies.contains { $0.purpose == .election && $0.outcome == .reached("elected") }
     // A page has no headline. It is about its election until the winner has had replies.
     let endsWithWin = isOnPage && hasRivalWon && !tallies.contains { $0.purpose == .replication && $0.has(.counted) }
-    let isElection = endsWithWin || subject?.tone == .election || (view.leader == nil && subject?.tone != .commit)
+    // The election explains how its winner came to break a rule.
+    let isWinHarmful = hasRivalWon && subject?.kind == .violation
+    let isElection = endsWithWin || isWinHarmful || subject?.tone == .election || (view.leader == nil && subject?.tone != .commit)
     func rank(of tally: VoteTally) -> Int {
       if case .failed = tally.outcome { return isElection && !hasRivalWon ? 1 : 6 }
       switch tally.purpose {

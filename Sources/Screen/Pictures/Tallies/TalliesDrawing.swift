@@ -9,7 +9,7 @@ struct TalliesDrawing {
   private let area: Rect
   private let labelWidth: Int
   private let placeWidth: Int
-  /// The number of rows that do not fit.
+  /// The number of open counts that do not fit.
   let leftOutCount: Int
 
   private static let titleWidth: Int = "index 10 ".count
@@ -21,12 +21,12 @@ struct TalliesDrawing {
     self.view = view
     self.area = area
     rows = tallies.rows.prefix(area.height)
-    leftOutCount = tallies.rows.count - rows.count + tallies.restCount
+    leftOutCount = tallies.leftOutCount(afterRows: rows.count)
     labelWidth = (area.width >= Self.roomyWidth ? min(valueLength, Self.labelLengthMax) : BoardValues.lengthMin) + 1
     placeWidth = nameWidth + (area.width >= Self.roomyWidth ? 4 : 2)
   }
 
-  var rowCount: Int { rows.count }
+  var drawnArea: Rect { area.rows(0, count: rows.count) }
 
   /// The nodes whose own count has a row.
   var counters: [NodeID] { rows.compactMap { $0.counter } }
@@ -67,14 +67,11 @@ struct TalliesDrawing {
 
   private func head(of row: TallyRow, after previousTitle: String) -> StyledText {
     let title = row.title == previousTitle ? "" : row.title
-    return StyledText((title + " ").padded(toColumns: max(Self.titleWidth, title.columns + 1)), .dim) + voters(of: row)
-  }
-
-  private func voters(of row: TallyRow) -> StyledText {
-    var text = StyledText()
+    var text = StyledText(title + " ", .dim).padded(toColumns: max(Self.titleWidth, title.columns + 1))
     for support in row.supports {
-      let width = row.supports.count == 1 ? labelWidth : 0
-      text += StyledText(support.label + " ", support.role, .bold).padded(toColumns: width)
+      text += StyledText(support.label + " ", support.role, .bold)
+      // The voters of all rows start in one column.
+      text = text.padded(toColumns: max(Self.titleWidth + labelWidth, text.columns))
       var places = support.counted.map { place(view.name(of: $0), Style(support.role, .reverse)) }
       places += support.inFlight.map { place(view.name(of: $0) + "▷", Style(support.role)) }
       if let needed = row.needed, !support.isAbsence {

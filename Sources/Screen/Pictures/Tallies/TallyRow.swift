@@ -59,7 +59,6 @@ struct TallyRow {
       row.supports = [Support(label: support.label, role: role)]
       row.needed = nil
     }
-    if case .reached = tally.outcome { row.style = Style(role, .bold) }
     row.counter = tally.counter
     row.isDecided = tally.outcome != .open
     return row

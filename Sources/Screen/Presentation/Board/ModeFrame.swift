@@ -16,6 +16,8 @@ struct FrameInput {
   let count: Int?
   let canStackPanes: Bool
   let hasPlayButtons: Bool
+  /// Whether the session has the first screen's film in place of the user's run.
+  let showsOpeningFilm: Bool
 
   var glyphs: GlyphSet { context.ui.glyphs }
   /// The rows that the views need in cells.

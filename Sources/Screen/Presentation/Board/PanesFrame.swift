@@ -19,22 +19,30 @@ struct PanesFrame: ModeFrame {
       let verdictRows = HeadlineText(input.context).height(inWidth: input.size.width, glyphs: input.glyphs)
       needs.headlineRows = max(needs.headlineRows, verdictRows)
     }
-    plan = FramePlan(layout: ScreenLayout(panes: needs), look: needs.paintsVectors ? .presenting : nil)
+    var plan = FramePlan(layout: ScreenLayout(panes: needs), look: needs.paintsVectors ? .presenting : nil)
+    if input.showsOpeningFilm {
+      plan.look = StageLook(showsTerms: true, traits: .audience)
+      plan.look?.isAtRest = true
+      plan.allowsKeyHints = false
+    }
+    self.plan = plan
   }
 
   func draw(on canvas: inout Canvas, _ context: RenderContext) {
     let layout = plan.layout
     statusLine.draw(in: layout.status, on: &canvas)
+    // The user's cluster has neither the film's messages nor its entries.
+    if input.showsOpeningFilm { canvas.hit(layout[.cluster], .nothing) }
     if layout.kind == .tiny {
       guard let notice = input.session.shownNotice, !notice.isBareCommand else { return canvas.drawSizeNotice(in: layout.notice) }
       return canvas.draw(notice, in: layout.notice)
     }
     if input.focus.showsWelcome {
       WelcomePanel.draw(in: layout.lower, context, on: &canvas)
-    } else {
-      if layout.kind == .compact { drawTabs(on: &canvas) }
-      canvas.drawNews(layout, context)
+    } else if layout.kind == .compact {
+      drawTabs(on: &canvas)
     }
+    canvas.drawNews(layout, context)
     canvas.drawNoticeLine(of: input.session, layout, context)
     drawOccasionalKeys(on: &canvas, context)
   }
@@ -64,9 +72,9 @@ struct PanesFrame: ModeFrame {
     let seed = context.source.run.flatMap { $0.settings.isRecorded ? nil : $0.settings.seed }
     return StatusLine(
       view: context.cluster, event: context.cursor, eventCount: context.source.eventCount,
-      mode: session.playback.status(idle: session.liveText), isLive: session.isLive, count: input.count,
+      mode: input.showsOpeningFilm ? "demo" : session.playback.status(idle: session.liveText), isLive: session.isLive, count: input.count,
       seed: seed, rules: session.trace.map { [$0.origin] } ?? context.source.run?.modeNames ?? [],
       followed: session.followed?.life.name, watched: context.source.run?.watched?.description,
-      showsPosition: !context.ui.viewer.prefersLargePictures)
+      showsPosition: !context.ui.viewer.prefersLargePictures && !input.showsOpeningFilm)
   }
 }

@@ -54,7 +54,11 @@ extension ScreenLayout {
   /// The height of a list below the board: what it needs, and what it gets before the board's rows are spread.
   private static let listRows: (least: Int, wanted: Int) = (9, 13)
   private static let dockedDialogRows: (least: Int, wanted: Int) = (13, 18)
-  private static let welcomeRows: (least: Int, wanted: Int) = (8, 12)
+  private static let welcomeRows: (least: Int, wanted: Int) = (5, 10)
+  /// A lower first screen has one row for its headline.
+  private static let heightForWelcomeMargin: Int = 25
+  /// A lower screen needs the row for a second tally.
+  private static let heightForTimeline: Int = 23
   /// Two requests are a comparison, and a larger screen keeps room for the summary or a list.
   private static let resultRows: (least: Int, wanted: Int) = (2, 9)
   /// What the board keeps for its header and its tallies when the results need room.
@@ -100,30 +104,19 @@ extension ScreenLayout {
       banner = free.takeTop(size.height >= Self.heightForTallBanner ? Self.tallBannerRows : 1)
     }
     if needs.focus.showsWelcome {
-      let usualHeight = Self.boardHeight(in: free.rows(1 + needs.headlineRows), leaving: Self.resultRows, needs)
+      headline = free.takeTop(size.height < Self.heightForWelcomeMargin ? 1 : needs.headlineRows)
       placeBoard(in: free.takeTop(Self.boardHeight(in: free, leaving: Self.welcomeRows, needs)), needs)
-      board.coveredRows = max(usualHeight - self[.cluster].height, 0)
       lower = free
       return
     }
     if banner.isEmpty {
       let headlineRows = min(needs.headlineRows + (isUpright ? 1 : 0), (free.height - 1) / 2)
-      let spareRows = needs.viewRows == 0 ? free.height : free.height - needs.viewRows - needs.nodeCount - Self.boardMarginAboveViews
-      if spareRows > headlineRows { timeline = free.takeBottom(1) }
-      if spareRows >= headlineRows { headline = free.takeBottom(headlineRows) }
+      let lowerRows = needs.hasDockedDialog && !needs.paintsVectors ? Self.dockedDialogRows.least : needs.viewRows
+      let spareRows = lowerRows == 0 ? free.height : free.height - lowerRows - needs.nodeCount - Self.boardMarginAboveViews
+      if spareRows > headlineRows && size.height >= Self.heightForTimeline { timeline = free.takeBottom(1) }
+      if spareRows >= headlineRows { headline = free.takeTop(headlineRows) }
     }
     arrange(in: free, needs)
-    if !self[.cluster].isEmpty && !needs.paintsVectors { moveNews(below: self[.cluster]) }
-  }
-
-  /// The timeline and the headline belong to the board, so they come before the other panes.
-  private mutating func moveNews(below board: Rect) {
-    let rowCount = timeline.height + headline.height
-    timeline.y = board.maxY
-    headline.y = timeline.maxY
-    for pane in Pane.allCases where self[pane].y >= board.maxY { self[pane].y += rowCount }
-    views.y += rowCount
-    tabs.y += rowCount
   }
 
   private mutating func takeLastLines(from free: inout Rect) {
@@ -169,7 +162,13 @@ extension ScreenLayout {
       tabs = self[list].row(0)
     } else if focus.hasResults {
       self[.results] = free.takeBottom(Self.resultsHeight(in: free, usually: rest, needs))
-      if self[.results].height >= ResultsPane.heightForTitle { tabs = self[.results].row(0) }
+      if self[.results].height >= ResultsPane.heightForTitle {
+        tabs = self[.results].row(0)
+      } else if !timeline.isEmpty && !needs.paintsVectors {
+        // Without a title, the timeline divides the results from the board.
+        timeline.y = self[.results].y
+        self[.results].y += timeline.height
+      }
     }
   }
 
@@ -195,10 +194,11 @@ extension ScreenLayout {
   private mutating func arrangeAllPanes(in free: inout Rect, _ needs: Requirements) {
     let rows = (least: 2 * Self.listRows.least, wanted: free.height / 2)
     let bottom = free.takeBottom(free.height - Self.boardHeight(in: free, leaving: rows, needs))
-    var halves = bottom.splitColumns([.share(3), .share(2)])
+    var halves = bottom.splitColumns([.share(3), .share(2)], gap: 1)
     if needs.focus.hasResults { self[.results] = halves[0].takeTop(min(ResultsPane.summaryHeight, bottom.height / 2)) }
     self[.messages] = halves[0]
-    self[.votes] = halves[1].takeTop(bottom.height * 2 / 5)
+    // The board has the tallies that matter.
+    if needs.focus.pane == .votes { self[.votes] = halves[1].takeTop(bottom.height * 2 / 5) }
     self[.events] = halves[1]
   }
 

@@ -25,6 +25,7 @@ extension ClusterScreen {
   package var wakeAfterMilliseconds: Int? {
     if let timedDialog { return stack[timedDialog].wakeAfterMilliseconds }
     if !showsRun { return frontMode?.wakeAfterMilliseconds(in: session) }
+    if isFilmMoving { return openingFilm?.wakeAfterMilliseconds(surroundings) }
     if isComparing { return 1 }
     return panes.views.wakeAfterMilliseconds ?? session.playback.wakeAfterMilliseconds(of: session.run, surroundings)
   }
@@ -36,6 +37,10 @@ extension ClusterScreen {
       return stack[timedDialog].elapse(milliseconds: milliseconds)
     }
     if !showsRun, let position = frontPosition { return modes.all[position].elapse(milliseconds: milliseconds, in: &session) }
+    if isFilmMoving {
+      let around = surroundings
+      return openingFilm?.elapse(milliseconds: milliseconds, around) == true
+    }
     if panes.views.wakeAfterMilliseconds != nil { return panes.views.elapse(milliseconds: milliseconds) }
     let hasCompared = isComparing
     if hasCompared, let run = session.run { cache.backgroundRace.work(on: run) }
@@ -52,6 +57,8 @@ extension ClusterScreen {
     guard traits.playsOn, let run = session.run, run.input(of: cursor)?.isIntervention == true else { return }
     session.playback.playSequel(in: run)
   }
+
+  private var isFilmMoving: Bool { showsOpeningFilm && isAnimationEnabled }
 
   private var isComparing: Bool { cache.showsSummary && !cache.backgroundRace.isComplete }
 

@@ -16,6 +16,8 @@ package struct ClusterScreen: Sendable {
   var places = PlaceStack()
   var keeper = PlaceKeeper()
   var lecture: Lecture?
+  /// Nil on the web page, which has a film of its own.
+  @Boxed var openingFilm: OpeningFilm?
   @Boxed var cache = FrameCache()
   /// Whether the frame is for a file rather than for the user.
   var isExported: Bool = false
@@ -31,6 +33,8 @@ package struct ClusterScreen: Sendable {
   /// Whether a long command is running.
   var hasJob: Bool { stack.contains { $0.kind.place == ProgressOverlay<SaveJob>.place } }
   var hasDialogOrView: Bool { isCovered || !panes.views.isEmpty }
+  /// A dialog is about the user's cluster, so the film gives way to it.
+  var showsOpeningFilm: Bool { showsWelcome && openingFilm != nil && !hasDialogOrView }
   /// The keys of that dialog or mode.
   var coverKeyHints: [KeyHintSpec]? { stack.last?.keyHints ?? modes.cover?.keyHints }
   /// Its name, or else that of the front view.

@@ -17,6 +17,7 @@ extension Run {
       let caption = ScenarioScript.Caption(heading: entry.caption.text)
       var slide = LessonStop(caption: caption, number: slides.count + 1, movement: min(start, entry.event)...entry.event)
       slide.news = run.news(since: slide.firstEvent)
+      slide.namedIndexes = slide.indexesNamed(in: run)
       slides.append(slide)
       let nextEvent = position + 1 < captions.count ? captions[position + 1].event : .max
       while let cue = exhibits.first, cue.event < nextEvent, case .show(let exhibit) = cue.kind {

@@ -169,6 +169,7 @@ extension LessonPlayback {
     stop.pane = scene.pane
     stop.pictures = LessonPicture.allCases.filter { completed.pictures.contains($0) }
     stop.details = completed.details
+    stop.namedIndexes = stop.indexesNamed(in: run)
     stop.hiddenMessages = waves.hiddenMessages(at: stop, in: run)
     stop.lateVotes = LessonWaves.lateVotes(in: run.cluster)
     annotate(&stop)

@@ -72,6 +72,7 @@ struct LessonScene: Hashable, Sendable {
     var details = details
     if stop.paragraphs.flatMap({ $0.spans }).contains(where: { $0.claim != nil && $0.text == "follower" }) { details.insert(.roles) }
     if Self.waitsForTimer(at: stop, in: run) { details.insert(.timers) }
+    if stop.namesTerm { details.insert(.terms) }
     if choosesPictures {
       return LessonScene(pictures: pictures, details: details.union(topics.details))
     }

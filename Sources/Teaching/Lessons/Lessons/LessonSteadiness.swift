@@ -19,7 +19,12 @@ package struct LessonSteadiness: Sendable {
   package let coloursByTerm: Bool
   /// Whether any page shows the nodes' terms, as every exercise does.
   package let showsTerms: Bool
+  /// The most indexes that a page needs in view at once.
+  package let namedIndexCount: Int
   private let isAlone: [Bool]
+
+  /// The length of the widest usual entry with its term.
+  package static let lengthWithTerm: Int = "no-op t1".count
 
   /// Fewer pages in a row than this are not worth moving the nodes for.
   private static let pagesForFullWidth: Int = 3
@@ -30,6 +35,7 @@ package struct LessonSteadiness: Sendable {
     end.seek(to: end.eventCount)
     logLength = Int(min(end.indexLast, Self.logLengthMax))
     spellsTerms = stops.contains { $0.details.contains(.terms) && $0.pictures.contains(.logs) }
+    namedIndexCount = stops.filter { $0.exhibit == nil }.map { $0.namedIndexes?.count ?? 0 }.max() ?? 0
     readoutRows = stops.map { $0.readouts?.count ?? 0 }.max() ?? 0
     isAlone = stops.map { $0.pictures == [.cluster] }
     sharesWidth = isAlone.contains(false)
@@ -42,7 +48,7 @@ package struct LessonSteadiness: Sendable {
       guard let entry = end.cluster.commits[index]?.entry, entry.kind.isConfChange else { continue }
       valueLength = max(valueLength, entry.displayValue.unicodeScalars.count)
     }
-    if coloursByTerm { valueLength = max(valueLength, "no-op t1".count) }
+    if coloursByTerm { valueLength = max(valueLength, Self.lengthWithTerm) }
   }
 
   /// Whether a page that shows only the cluster leaves room for the second picture of the pages around it.

@@ -1,4 +1,5 @@
 import ClusterView
+import Raft
 import Runs
 import Simulation
 
@@ -24,6 +25,8 @@ package struct LessonStop: Hashable, Sendable {
   package var pane: LessonPaneChoice
   /// The nodes, entries and messages to highlight.
   package var highlights: Set<Highlight> = []
+  /// The indexes that the text names, by their numbers or by their values.
+  package var namedIndexes: ClosedRange<LogIndex>?
   /// The pictures on the stage, in the order of ``LessonPicture/allCases``.
   package var pictures: [LessonPicture] = []
   package var details: Set<LessonDetail> = []

@@ -164,6 +164,7 @@ package struct SlideCutter {
   private mutating func addSlide(news: News?, movingFrom start: Int? = nil) {
     var stop = LessonStop(caption: caption, number: stops.count + 1, movement: (start ?? run.cursor)...run.cursor)
     stop.news = news
+    stop.namedIndexes = stop.indexesNamed(in: run)
     stops.append(stop)
     isCaptionShown = true
   }

@@ -23,9 +23,8 @@ import Testing
     try BoardReader(driver.application.frame(size: Self.size, glyphs: .unicode)).fans()
   }
 
-  @Test func theFirstScreenShowsTheElection() throws {
+  @Test func aNewClusterShowsItsElection() throws {
     let driver = driver(after: "")
-    driver.application.welcome()
     let fans = try fans(driver)
     #expect(fans.prefix(2).map(\.label) == ["request vote t1", "election reply"])
     #expect(fans.dropFirst().first?.remarks[1] == "wins")

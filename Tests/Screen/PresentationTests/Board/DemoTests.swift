@@ -99,6 +99,7 @@ import Testing
   @Test("an index that is listed for both tracks says what each row counts") func bothTracks() {
     let driver = ScreenDriver.opening()
     driver.type("p\nL")
+    driver.press(.tab, .tab)
     let pane = lines(driver, 240, 60).drop { !$0.contains("─ Votes ─") }.joined(separator: "\n")
     #expect(pane.contains(/(?s)index 2 +x .*S1 has 3 votes.* x .*S1 has 1 ack/), "\(pane)")
   }

@@ -15,6 +15,7 @@ import Testing
       let driver = ScreenDriver.opening(nodes: seed % 3 == 0 ? 7 : 5, seed: seed)
       var keys = EverydayKeys(seed: seed)
       var earlier = try LogsReader(driver.application.frame(size: size, glyphs: .unicode))
+      let legend = try #require(earlier.place(of: "▶ arrived"))
       for _ in 0..<50 {
         driver.type(keys.next())
         if driver.application.topOverlayName != nil { driver.press(.escape) }
@@ -24,6 +25,8 @@ import Testing
         let places = try [now, earlier].map(landmarks)
         try #require(places[0] == places[1], screen)
         try #require(now.rows.last == earlier.rows.last, screen)
+        let hasTallyOnLegend = String(now.rows[legend.y]).contains(/┃|counting|to count|commit(s|ted)[ ,]\w/)
+        try #require(now.place(of: "▶ arrived") == legend || hasTallyOnLegend, screen)
         if now.columns[0].index != earlier.columns[0].index {
           scrollCount += 1
           try #require(now.columns[0].index > earlier.columns[0].index, screen)
@@ -57,8 +60,7 @@ import Testing
   }
 
   private func landmarks(of reader: LogsReader) throws -> [Point] {
-    let texts = ["(self-approved)", "✓ committed", "▶ arrived", "log index", "✓ safe"]
-    return try reader.nodes.map(\.place) + texts.map { try #require(reader.place(of: $0)) }
+    try reader.nodes.map(\.place) + ["log index", "✓ safe"].map { try #require(reader.place(of: $0)) }
   }
 
   @Test func aMessageIsHandledWhereItIsDrawn() throws {

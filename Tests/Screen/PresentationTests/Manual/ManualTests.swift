@@ -15,7 +15,7 @@ import UserFiles
     ("fastraft", ["Status", "term, leader"]), ("safe", ["Safety checks"]),
     ("propose ", ["Messages", "time runs to", "the right"]), ("LEADER", ["Nodes and logs", "as they are now"]),
     ("┃", ["Tally", "who has voted"]), ("waiting", ["Results", "one per request"]),
-    ("S1 chooses", ["This step"]), ("S1 elected", ["Timeline"]), ("back", ["Keys"]),
+    ("S1 chooses", ["Headline"]), ("S1 elected", ["Timeline"]), ("back", ["Keys"]),
   ]
 
   private func open(_ name: String) throws -> ScreenDriver {

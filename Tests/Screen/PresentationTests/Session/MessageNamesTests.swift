@@ -12,7 +12,7 @@ import Testing
     let driver = try ScreenDriver(isFast: false)
     driver.command("propose 1 x")
     driver.press(.tab)
-    #expect(driver.shows("MsgApp ") && !driver.shows("AppendEntries"))
+    #expect(driver.words(120, 36).contains("MsgApp ") && !driver.shows("AppendEntries"))
     driver.type("J")
     #expect(driver.shows("AppendEntries") && !driver.shows("MsgApp"))
     driver.type("J")

@@ -29,7 +29,9 @@ import Testing
     }
     #expect(Set(pictures).count > 4 && pictures.last == after)
     // Only the messages in flight are animated. The logs do not change until the last frame.
-    let logs = pictures.map { $0.split(separator: "\n")[2..<21].map { $0.dropFirst(86) }.joined() }.map { String($0) }
+    let logs = pictures.map { $0.split(separator: "\n", omittingEmptySubsequences: false)[5..<19].map { $0.dropFirst(74) }.joined() }.map {
+      String($0)
+    }
     #expect(Set(logs.dropLast()).count == 1 && logs.last != logs.first)
   }
 

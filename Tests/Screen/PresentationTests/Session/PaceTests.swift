@@ -58,8 +58,10 @@ import Testing
   @Test("pausing keeps the picture, and a paused screen asks for no frames") func pausing() {
     let driver = playingProposal()
     driver.wait(500)
-    let playing = driver.picture(120, 36).split(separator: "\n")[1...16]
+    let playing = driver.picture(120, 36).split(separator: "\n", omittingEmptySubsequences: false)[3...18]
     driver.type(" ")
-    #expect(driver.picture(120, 36).split(separator: "\n")[1...16] == playing && driver.application.wakeAfterMilliseconds == nil)
+    #expect(
+      driver.picture(120, 36).split(separator: "\n", omittingEmptySubsequences: false)[3...18] == playing
+        && driver.application.wakeAfterMilliseconds == nil)
   }
 }

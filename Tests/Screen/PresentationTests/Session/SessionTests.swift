@@ -222,8 +222,9 @@ import Testing
     #expect(driver.effects() == [.picture(path: "screen.svg", .svg, of: nil)])
     let (size, theme) = (Size(width: 100, height: 30), Theme(name: "light"))
     let text = driver.application.picture(.text, of: nil, size: size, glyphs: .unicode, theme: theme)
-    let top = driver.picture(100, 30).split(separator: "\n").prefix(10).joined(separator: "\n")
-    #expect(text?.hasPrefix(top) == true)
+    // An exported headline suggests no key.
+    let rows = driver.picture(100, 30).split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(text?.hasPrefix(rows[0]) == true && text?.contains(rows[3..<15].joined(separator: "\n")) == true)
     let picture = driver.application.picture(.svg, of: nil, size: size, glyphs: .unicode, theme: theme)
     let svg = try #require(picture)
     #expect(svg.contains("propose") && svg.contains("fill=\"#ffffff\""))

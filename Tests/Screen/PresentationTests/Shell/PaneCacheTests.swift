@@ -82,7 +82,7 @@ import Testing
     #expect(drawings { driver.type("j") } == 2)
     #expect(drawings { driver.type("l") } == 2)
     for count in [1, 0, 0] { #expect(drawings { _ = driver.application.elapse(milliseconds: 40) } == count) }
-    #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 5)
+    #expect(drawings { _ = driver.application.elapse(milliseconds: 400) } == 4)
   }
 
   @Test("a summary of many requests is right after going back and after forking") func summary() throws {

@@ -34,7 +34,7 @@ struct BoardReader {
   /// A label that begins with another comes first.
   private static let kinds: [(String, MessageKind)] = [
     ("propose", .fastProposal), ("elect", .vote), ("vote, ack", .fastVote),
-    ("forward", .propose), ("vote reply", .voteResponse), ("vote", .fastVote), ("no vote", .fastVote),
+    ("forward", .propose), ("vote reply", .voteResponse), ("vote", .fastVote), ("abstain", .fastVote),
     ("ask for value", .fastVote), ("append", .append), ("ack", .appendResponse), ("reject", .appendResponse),
     ("reply term", .appendResponse), ("election reply", .voteResponse), ("request vote", .vote), ("pre-vote reply", .preVoteResponse),
     ("pre-vote", .preVote),
@@ -45,7 +45,7 @@ struct BoardReader {
   init(_ buffer: CellBuffer) {
     self.buffer = buffer
     rows = (0..<buffer.size.height).map { buffer.row($0).map(\.character) }
-    for (y, row) in rows.enumerated() {
+    for (y, row) in rows.enumerated().dropFirst(Self.top) {
       if "─╭".contains(row[0]) || "━●•".contains(row[1]) || String(row).contains("✓ committed") { break }
       guard let name = String(row.prefix(5)).prefixMatch(of: /\sS(\d+)[\s…┃]/), let id = NodeID(name.1) else { continue }
       nodes.append((id, y))
@@ -58,11 +58,14 @@ struct BoardReader {
     }
   }
 
-  private var header: Range<Int> { 1..<(nodes.first?.y ?? 1) }
+  /// The status line and the headline come first.
+  private static let top = 3
+
+  private var header: Range<Int> { Self.top..<max(nodes.first?.y ?? 0, Self.top) }
 
   /// The number of messages that the board says it has left out.
   var leftOutCount: Int {
-    let line = String(rows[1]) + "\n" + String(rows[(nodes.last?.y ?? 0) + 1].prefix(nodesX + 19))
+    let line = String(rows[Self.top]) + "\n" + String(rows[(nodes.last?.y ?? 0) + 1].prefix(nodesX + 19))
     let groups = /not drawn: \d+ [a-z-]+(?: [a-z]+)?(?:, \d+ [a-z-]+(?: [a-z]+)?)*|\d+ more/
     guard let list = line.firstMatch(of: groups)?.0 else { return 0 }
     return list.matches(of: /\b(\d+) ([a-z]+)/).filter { !$0.2.hasPrefix("tall") }.compactMap { Int($0.1) }.reduce(0, +)

@@ -34,7 +34,9 @@ struct LogsReader {
     let title = try #require(place(of: "log index"))
     let labelsEnd = title.x + "log index".count
     let nameX = labelsEnd - "S1 candidate t1".count
-    let legend = try #require(place(of: "▶ arrived")).y
+    // Open tallies may have the legend's line.
+    let lastTally = rows.indices.last { String(rows[$0]).contains(/┃|^ index \d/) }
+    let legend = try #require(place(of: "▶ arrived")?.y ?? lastTally.map { $0 + 1 })
     for y in title.y + 1..<legend {
       guard let label = String(rows[y][nameX..<labelsEnd]).wholeMatch(of: /S(\d) .* t\d+/), let id = NodeID(label.1) else { continue }
       nodes.append((id, Point(x: nameX, y: y)))

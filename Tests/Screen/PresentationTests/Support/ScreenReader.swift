@@ -66,14 +66,14 @@ struct ScreenReader {
     var to: NodeID
   }
 
-  /// The pending messages that the screen lists, and the number of hidden messages that the pane's border reports.
+  /// The pending messages that the screen lists, and the number of hidden messages that the pane's legend reports.
   var pendingMessages: (drawn: [PendingMessage], hidden: Int) {
-    guard let title = find("─ Messages: "), let right = rows[title.y][title.x...].firstIndex(of: "╮") else { return ([], 0) }
+    guard let title = find("─ Messages: "), let legend = find("● sender", from: title.y) else { return ([], 0) }
+    // A space divides the pane's line from that of its neighbour, if it has one.
+    let right = rows[title.y][title.x...].firstRange(of: Array("─ ─"))?.lowerBound ?? buffer.size.width
     let lanes = words(title.y + 1, title.x..<right).compactMap { word in NodeID(word.text.dropFirst()).map { (node: $0, x: word.x + 1) } }
     var drawn: [PendingMessage] = []
-    var y = title.y + 2
-    while rows[y][title.x - 1] != "╰" {
-      defer { y += 1 }
+    for y in title.y + 2..<legend.y {
       let label = words(y, (lanes.last?.x ?? 0) + 2..<right).map(\.text).filter { $0.first != "#" }
       let ends = label.first?.split(separator: "→").map { nodes(named: $0, among: lanes.map(\.node)) } ?? []
       guard ends.count == 2, label.count > 1 else { continue }
@@ -86,7 +86,7 @@ struct ScreenReader {
         if hub != lane.node { drawn.append(PendingMessage(kind: kind, from: isReply ? lane.node : hub, to: isReply ? hub : lane.node)) }
       }
     }
-    let frame = words(y, title.x..<right).map(\.text)
+    let frame = words(legend.y, title.x..<right).map(\.text)
     return (drawn, frame.firstIndex(of: "more").flatMap { Int(frame[$0 - 1]) } ?? 0)
   }
 

@@ -18,11 +18,12 @@ extension Canvas {
     for (row, text) in rows.enumerated() { write(text, row: row, column: 1, in: place) }
   }
 
-  /// Draws the banner and the headline.
-  mutating func drawNews(_ layout: ScreenLayout, _ context: RenderContext) {
+  /// Draws the banner and the headline. Only a violation is as loud as a caption.
+  mutating func drawNews(_ layout: ScreenLayout, _ context: RenderContext, isUnderCaption: Bool = false) {
     if layout.hasMessageCard { return MessageCard(context: context).draw(in: layout.headline, on: &self) }
     let text = HeadlineText(context)
-    Banner(text: text.headline.lead, role: text.headline.tone.role).draw(in: layout.banner, on: &self)
+    let tone = text.headline.tone
+    Banner(text: text.headline.lead, role: tone.role, isQuiet: isUnderCaption && tone != .violation).draw(in: layout.banner, on: &self)
     text.draw(in: layout.headline, includesLead: layout.banner.isEmpty, on: &self)
   }
 

@@ -28,7 +28,7 @@ struct Timeline {
     var events: [Int] = (0..<track.width).map { ($0 * view.eventCount + (track.width - 1) / 2) / (track.width - 1) }
     for mark in view.marks.reversed() {
       let column: Int = view.place(of: mark.event, among: track.width)
-      canvas.put("•", Style(mark.kind.role), column: column, in: track)
+      canvas.put("•", Style(mark.kind == .violation ? .error : .dim), column: column, in: track)
       events[column] = mark.event
     }
     for event in captionedEvents {

@@ -38,13 +38,14 @@ extension LessonReader {
     look.coloursByTerm = steadiness.coloursByTerm
     look.spellsTerms = steadiness.spellsTerms || isReadersTurn
     if phase(at: place) == .away { look.showsTimers = true }
+    look.namesFollowers = stop.details.contains(.roles) || isReadersTurn
     if isReadersTurn {
       look.showsLatestLoss = place.event != stop.event
       return look
     }
-    look.namesFollowers = stop.details.contains(.roles)
     look.showsOnlyFirstNode = stop.details.contains(.single)
     look.firstEvent = stop.firstEvent
+    look.namedIndexes = stop.namedIndexes
     look.startsAfresh = stop.startsAfresh
     look.showsTallies = stop.isAboutCounts
     look.marksConflicts = stop.isAboutConflicts

@@ -34,7 +34,7 @@ struct RaceDrawing {
     drawStatus(in: whole.row(0), play)
     guard whole.size.holds(Self.sizeMin) else { return }
     var free: Rect = whole.rows(1, count: whole.height - 3)
-    RaceOptionsLine(mode, proposer: ui.selectedNode).draw(in: free.takeTop(1), on: &canvas)
+    RaceOptionsLine(mode, proposer: ui.selectedNode).draw(in: free.takeBottom(1), on: &canvas)
     if mode.sweeps != nil { return drawRace(in: free) }
     let headline = report.banner
     let opening = headline.text + (headline.text.last == "?" ? " " : ". ")
@@ -45,7 +45,7 @@ struct RaceDrawing {
       Banner(text: text, role: headline.role).draw(in: free.takeTop(3), on: &canvas)
     } else {
       let lines = lines(of: StyledText(opening, headline.role, .bold), with: details, width: free.width - 2)
-      let room: Rect = free.takeBottom(max(lines.count, Self.headlineHeight))
+      let room: Rect = free.takeTop(max(lines.count, Self.headlineHeight))
       for (row, line) in lines.enumerated() { canvas.write(line, row: row, column: 1, in: room) }
     }
     drawRace(in: free)

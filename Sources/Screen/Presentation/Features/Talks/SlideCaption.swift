@@ -18,6 +18,7 @@ struct SlideCaption: Hashable, Sendable {
       let legible = glyphs == .ascii ? String(text.map { $0.withoutAccent }) : text
       return glyphs.show(StyledText(legible, style)).wrapped(toColumns: max(width, 1))
     }
-    return wrap(heading, Style(.leader, .bold), width: headingWidth) + paragraphs.flatMap { wrap($0, Style(.text), width: textWidth) }
+    return wrap(heading, Style(.leader, .bold), width: headingWidth)
+      + paragraphs.flatMap { wrap($0, Style(.text, .bold), width: textWidth) }
   }
 }

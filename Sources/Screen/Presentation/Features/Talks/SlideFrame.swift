@@ -34,12 +34,16 @@ struct SlideFrame: ModeFrame {
     look.showsSelection = isOnDetour || input.hasDialog
     look.isAtRest = !isOnDetour && session.bookmark.event == talk.reader.stop.event
     look.showsTimers = isOnDetour || context.cluster.leader == nil
+    look.namedIndexes = isOnDetour ? nil : talk.reader.stop.namedIndexes
+    look.namedIndexCount = talk.reader.steadiness.namedIndexCount
+    // Most rules are about terms.
+    if talk.rulePart != nil { look.valueLength = LessonSteadiness.lengthWithTerm }
     plan = FramePlan(layout: layout, look: look, allowsKeyHints: isOnDetour)
     reader = talk.reader
     self.input = input
     self.exhibit = exhibit
     self.header = isOnDetour ? nil : header
-    exhibitBanner = exhibit?.banner
+    exhibitBanner = exhibit?.banner.map { Banner(text: $0.text, role: $0.role, isQuiet: true) }
     let exhibitTop = exhibitBanner == nil ? layout.banner.y : layout.banner.maxY
     exhibitRect = Rect(input.size).rows(exhibitTop, count: layout.notice.y - exhibitTop)
     self.header?.fit(&reader.scroll)
@@ -57,7 +61,7 @@ struct SlideFrame: ModeFrame {
     header?.draw(in: layout.status, scroll: reader.scroll, on: &canvas)
     if showsKeys { header?.drawKeys(in: layout.status, on: &canvas, wayBack: context.wayBack) }
     if let exhibit { return draw(exhibit, on: &canvas, context) }
-    canvas.drawNews(layout, context)
+    canvas.drawNews(layout, context, isUnderCaption: header != nil)
     canvas.drawNoticeLine(of: input.session, layout, context)
   }
 

@@ -20,6 +20,7 @@ struct SlideHeader {
   ]
   private static let hintSeparator: String = "  "
   private static let hintMargin: Int = 3
+  private static let barStyle = Style(.leader, .reverse)
 
   private let lines: [StyledText]
   private let number: String
@@ -60,8 +61,9 @@ struct SlideHeader {
     var room = rect.inset(columns: 1, rows: 0)
     let top = room.takeTop(1)
     if let ruleLine { ruleLine.draw(in: room.takeBottom(1), on: &canvas) }
-    canvas.write(lines.first ?? StyledText(), row: 0, in: top)
-    canvas.buffer.write(StyledText(number, .dim), row: 0, aligned: .right, in: top)
+    canvas.buffer.fill(rect.row(0), Self.barStyle)
+    canvas.write(StyledText(lines.first?.plain ?? "", .leader, [.bold, .reverse]), row: 0, in: top)
+    canvas.buffer.write(StyledText(number, Self.barStyle), row: 0, aligned: .right, in: top)
     if let largeHeading {
       let place = room.takeTop(largeRowCount)
       for (row, line) in largeHeading.enumerated() { canvas.write(StyledText(line, .leader, .bold), row: row, in: place) }
@@ -79,7 +81,7 @@ struct SlideHeader {
     let headingWidth = lines.first?.columns ?? 0
     for first in hints.indices {
       let shown = Array(hints[first...])
-      let text = canvas.glyphs.show(StyledText(shown.map { $0.text }.joined(separator: Self.hintSeparator), .dim))
+      let text = canvas.glyphs.show(StyledText(shown.map { $0.text }.joined(separator: Self.hintSeparator), Self.barStyle))
       let column = top.width - numberWidthMax - Self.hintMargin - text.columns
       guard column >= headingWidth + Self.hintMargin else { continue }
       let place = top.columns(column, count: text.columns)
@@ -91,9 +93,9 @@ struct SlideHeader {
 }
 
 extension TalkMode {
-  /// Names a broken safety property on the pictures' frame, where it covers no caption.
+  /// Names a broken safety property on the pictures' frame, where it covers no caption, unless the banner names it.
   static func drawViolation(below banner: Rect, on canvas: inout Canvas, _ context: RenderContext) {
-    guard !banner.isEmpty, let property = context.cluster.violatedProperty else { return }
+    guard !banner.isEmpty, context.headline?.tone != .violation, let property = context.cluster.violatedProperty else { return }
     let frame = canvas.bounds.row(banner.maxY).inset(columns: 2, rows: 0)
     canvas.buffer.write(StyledText(" VIOLATED: \(property) ", .error, [.bold, .reverse]), row: 0, aligned: .right, in: frame)
   }

@@ -9,17 +9,6 @@ extension Canvas {
   /// The most columns that the tabs take from the line above the results.
   static let tabsWidth: Int = " Tab: Cluster Messages Results ──".count
 
-  /// Draws a line across the top of a pane without a frame, with as many headings on it as fit.
-  ///
-  /// - Parameter margin: The columns to leave free at the right.
-  mutating func divider(_ headings: [StyledText], margin: Int = 0, isFocused: Bool = false, in rect: Rect) {
-    guard !rect.isEmpty else { return }
-    paint { $0.rule("─", Style(isFocused ? .borderFocused : .border), over: rect.x..<rect.maxX, y: rect.y) }
-    guard let title = headings.first else { return }
-    let rest = StyledText.joining(Array(headings.dropFirst()), within: rect.width - margin - title.columns - 5, glyphs)
-    write(" " + title + StyledText(rest.isEmpty ? "" : "  ") + rest + " ", row: 0, column: 1, in: rect)
-  }
-
   /// Draws the next panes that Tab visits on the visible pane's border.
   mutating func drawTabs(_ panes: [Pane], on frame: Rect) {
     guard showsKeyHints else { return }

@@ -77,10 +77,15 @@ struct Canvas: Sendable {
     hosted.covers.append(rect)
   }
 
-  /// Draws a pane's frame and returns its interior. Clicking the pane focuses it.
-  mutating func panel(_ pane: Pane, _ title: StyledText, note: StyledText = StyledText(), isFocused: Bool, in rect: Rect) -> Rect {
+  mutating func divider(_ headings: [StyledText], margin: Int = 0, isFocused: Bool = false, in rect: Rect) {
+    picture.divider(headings, margin: margin, isFocused: isFocused, in: rect)
+  }
+
+  /// Draws a pane's title and returns the room under it. Clicking the pane focuses it.
+  mutating func panel(_ pane: Pane, _ title: StyledText, isFocused: Bool, in rect: Rect) -> Rect {
     hit(rect, .pane(pane))
-    return Panel(title, note: note, isFocused: isFocused).draw(in: rect, glyphs: glyphs, on: &buffer)
+    divider([title], isFocused: isFocused, in: rect)
+    return rect.rows(1).inset(columns: 1, rows: 0)
   }
 
   /// Draws arrows on the right edge if there are more lines above or below.

@@ -19,7 +19,8 @@ extension ClusterScreen {
 
   /// The read-only state for a pane or a dialog that handles a key.
   func context(isNodeNamed: Bool = false) -> RenderContext {
-    var context = context(of: session, cache.viewModel(at: session.source, allowsOverview: allowsOverview))
+    let viewModel = cache.isOfOpeningFilm ? nil : cache.viewModel(at: session.source, allowsOverview: allowsOverview)
+    var context = context(of: session, viewModel)
     context.isNodeNamed = isNodeNamed
     context.isButton = input.isButton
     for case .cell(_, let index) in input.hits.map({ $0.target }) { context.lastDrawnIndex = max(context.lastDrawnIndex ?? 0, index) }

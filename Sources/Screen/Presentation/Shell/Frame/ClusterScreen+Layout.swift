@@ -10,6 +10,12 @@ extension ClusterScreen {
   mutating func layOut(size: Size, glyphs: GlyphSet) -> ScreenFrame {
     if session.playback.news.at(session.bookmark) == nil { session.tellEvent() }
     panes.keepFollowing(in: &session)
+    if cache.isOfOpeningFilm != showsOpeningFilm {
+      // The film's events have the same numbers as the user's.
+      cache = FrameCache()
+      cache.isOfOpeningFilm = showsOpeningFilm
+      input.columns = nil
+    }
     let frameInput = frameInput(size: size, glyphs: glyphs)
     let mode = layOutMode(frameInput)
     var context = mode.plan.applied(to: frameInput.context)
@@ -25,7 +31,8 @@ extension ClusterScreen {
   }
 
   private mutating func frameInput(size: Size, glyphs: GlyphSet) -> FrameInput {
-    let shown = isCovered ? session : session.beforeMotion
+    let film = showsOpeningFilm ? openingFilm?.shown(in: session) : nil
+    let shown = film ?? (isCovered ? session : session.beforeMotion)
     let source = shown.source
     let prefersLargePictures = shown.presenter.viewer.prefersLargePictures
     let indexes = shownIndexes(
@@ -47,7 +54,7 @@ extension ClusterScreen {
     return FrameInput(
       size: size, session: shown, focus: panes.focus, context: context, hasDialog: !stack.isEmpty || !panes.views.isEmpty,
       hasDockedDialog: hasDockedDialog, views: panes.views, count: input.number.value, canStackPanes: rules.canStackPanes,
-      hasPlayButtons: traits.hasPlayButtons)
+      hasPlayButtons: traits.hasPlayButtons, showsOpeningFilm: film != nil)
   }
 
   var hasDockedDialog: Bool { stack.contains { $0.backdrop == .logs } }

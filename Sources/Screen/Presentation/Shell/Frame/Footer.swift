@@ -41,6 +41,7 @@ extension ClusterScreen {
     if context.ui.layout?.hasMessageCard == true { return MainKeyHints.offeringStop(MainKeyHints.besideMessageCard, context) }
     let wayBack = panes.views.front.map { [KeyHintSpec(fixed: "Esc", label: $0.kind.place)] }
     let own = (wayBack ?? rules.wayBack) + panes.keyHints
-    return MainKeyHints.offeringStop(MainKeyHints.footer(after: own, in: panes.focus.pane), context)
+    let hints = MainKeyHints.footer(after: own, in: panes.focus.pane)
+    return showsOpeningFilm ? hints : MainKeyHints.offeringStop(hints, context)
   }
 }

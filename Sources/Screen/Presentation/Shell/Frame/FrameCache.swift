@@ -41,6 +41,7 @@ struct FrameCache: Sendable {
   var backgroundRace = BackgroundRace()
   /// Whether the last frame had the summary of the results. Nothing else needs the race.
   var showsSummary: Bool = false
+  var isOfOpeningFilm: Bool = false
   /// The number of panes that were not in the cache.
   private(set) var drawingCount: Int = 0
   private var names: MessageNames?

@@ -26,6 +26,7 @@ extension ClusterScreen {
   /// Shows the introduction until the first key press.
   package mutating func welcome() {
     panes.focus.showsWelcome = true
+    openingFilm = isHosted ? nil : OpeningFilm(session)
     closeLastingModes()
   }
 

@@ -19,6 +19,13 @@ import Testing
     }
   }
 
+  @Test func aNewLearnerIsCalledALearner() throws {
+    let driver = ScreenDriver.opening(nodes: 3)
+    for line in ["learner 4", "isolate 4", "settle"] { driver.command(line) }
+    driver.type("i")
+    #expect(try row("role", in: driver.picture(120, 36)) == ["leader", "follower", "follower", "learner"])
+  }
+
   @Test(arguments: 3...9, [GlyphSet.unicode, .ascii]) func oneKeyShowsEveryCommitIndex(nodes: Int, glyphs: GlyphSet) throws {
     let driver = ScreenDriver.opening(nodes: nodes)
     for line in ["propose 1 a", "settle", "isolate 3", "propose 1 b", "settle"] { driver.command(line) }
@@ -60,7 +67,7 @@ import Testing
   /// The labels and nodes of the listed events.
   private var listed: [(event: Int, node: String)] {
     let lines = driver.picture(79, 22).split(separator: "\n").drop { !$0.contains("─ Events") }
-    return lines.compactMap { line in line.firstMatch(of: /^│ ?(\d+)[.\d]* +(S\d)\s/).map { (Int($0.1) ?? 0, String($0.2)) } }
+    return lines.compactMap { line in line.firstMatch(of: /^. ?(\d+)[.\d]* +(S\d)\s/).map { (Int($0.1) ?? 0, String($0.2)) } }
   }
 
   @Test func theListFollowsTheSelectedNodeOnRequest() {

@@ -207,7 +207,7 @@ extension ScreenDriver {
     let driver = try story()
     let stage = driver.picture(120, 36)
     driver.press(.tab)
-    #expect(driver.shows("╭─ Messages") && !stage.contains("╭─ Messages"))
+    #expect(driver.shows("─ Messages") && !stage.contains("─ Messages"))
     driver.press(.escape)
     #expect(driver.picture(120, 36) == stage)
     driver.type("EE")
@@ -253,7 +253,7 @@ extension ScreenDriver {
         let signs = [
           "cluster": " now|┄|S1\\n|S1  |S1 [a-zA-Z]", "logs": "index[ …]+\\d|empty logs", "stores": "stored data|applied|last read",
         ]
-        let sign = try Regex(signs[picture.rawValue] ?? "(?i)╭─ " + picture.rawValue)
+        let sign = try Regex(signs[picture.rawValue] ?? "(?i)─ " + picture.rawValue)
         #expect(page.contains(sign), "\(page)")
         #expect(narrow.contains(sign), "\(page)\(narrow)")
       }
@@ -284,6 +284,6 @@ extension ScreenDriver {
     driver.press(.tab)
     #expect(driver.picture(80, 24).contains("Nothing is in flight."))
     driver.type("a")
-    #expect(driver.picture(80, 24).contains("╭─ Messages"))
+    #expect(driver.picture(80, 24).contains("─ Messages"))
   }
 }

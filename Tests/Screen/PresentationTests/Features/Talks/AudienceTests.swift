@@ -104,7 +104,7 @@ import Testing
     driver.type("KtL")
     #expect(driver.picture(80, 24).contains(/▶ wins|↑wins/))
     driver.press(.tab, .tab)
-    #expect(driver.picture(120, 36).contains(/│ term \d .* won with 3 votes/), "\(driver.picture(120, 36))")
+    #expect(driver.picture(120, 36).contains(/(?s)─ Votes .* term \d .* won with 3 votes/), "\(driver.picture(120, 36))")
   }
 
   @Test("The message diagram has a column for each node") func lanes() throws {

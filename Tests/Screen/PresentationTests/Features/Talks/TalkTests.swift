@@ -291,7 +291,7 @@ import Testing
   @Test func aViolationIsNamedWithoutCoveringTheCaption() {
     let driver = ScreenDriver.opening()
     driver.type("v:open break-m1\nG")
-    #expect(driver.slide.contains("VIOLATED"))
+    #expect(driver.slide.matches(of: /VIOLATED|Safety violation/).count == 1)
     #expect(driver.slideNumber != nil)
   }
 
