@@ -81,7 +81,7 @@ import Testing
       deliver 2>4 MsgVoteResp
       deliver 5>4 MsgVoteResp
       """)
-    let line = try story.line { $0.contains("leader-completeness") }
+    let line = try story.line { $0.contains("(a committed entry is lost)") }
     #expect(line.text.contains("S2's disk came back empty") && !line.text.contains("S1's disk"), "\(line.text)")
   }
 

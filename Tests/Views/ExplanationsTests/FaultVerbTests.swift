@@ -29,7 +29,7 @@ import Testing
     #expect(
       try story.line { $0.contains("lost writes that it had acknowledged") }.text.contains(
         "its last log index went from 2 to 1"))
-    let line = try story.line { $0.contains("leader-completeness") }
+    let line = try story.line { $0.contains("(a committed entry is lost)") }
     #expect(line.text.hasPrefix("SAFETY BROKEN BY A DISK FAULT (a committed entry is lost)") && line.text.contains("S2's disk"))
     #expect(story.run.cluster.violations.allSatisfy { $0.diskFault != nil })
   }
@@ -46,7 +46,7 @@ import Testing
     let story = try Story(
       "nodes=3 classic slow-disks", "campaign 1\nsettle\ncrash 2\nwipe 2\nrestart 2\ntick\ndeliver 1>2 MsgHeartbeat\npersist 2")
     #expect(!story.texts.contains { $0.contains("S0") })
-    #expect(try story.line { $0.contains("one-vote") }.text.contains("S2 "))
+    #expect(try story.line { $0.contains("(two votes in one term)") }.text.contains("S2 "))
   }
 
   @Test("A lying disk that wrote nothing is not blamed") func noLie() throws {
