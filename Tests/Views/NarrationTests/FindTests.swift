@@ -1,3 +1,4 @@
+import Explanations
 import Narration
 import Raft
 import Runs
@@ -121,8 +122,8 @@ import Testing
   @Test(arguments: RuleTalk.all.map(\.mutant.name) + ["M14", "M15"]) func itFindsWhatABrokenRuleAllows(rule: String) throws {
     for seed in Seeds.range(usual: 20, sample: 1) {
       let found = try find("violation", from: beforeAnyViolation(try newCluster("nodes=5 seed=\(seed) break=\(rule)")))
-      let property = try #require(found.cluster.violations.first?.checker)
-      #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), \(property) is violated.") == true)
+      let property = try #require(found.cluster.violations.first?.plainName)
+      #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), safety is violated: \(property).") == true)
       try checkViolation(in: found, dependsOn: rule)
     }
   }
