@@ -93,7 +93,7 @@ struct KeyboardTests {
     try terminal.press(":")
     try terminal.paste("crash 4\ncrash 5\nQ\n")
     try terminal.wait(for: "Run 3 pasted lines?")
-    #expect(try screen.row("S4").contains("follower"))
+    #expect(try screen.events().last == event)
     try terminal.press("Escape")
     try terminal.waitUntilGone("Run 3 pasted lines?")
     try terminal.press(":")

@@ -47,7 +47,7 @@ struct TerminalProgramTests {
 
   @Test("Ctrl-L redraws a corrupted screen")
   func redrawing() throws {
-    let terminal = try LiveScreen().terminal
+    let terminal = try LiveScreen("--no-motion").terminal
     let before = try terminal.settledScreen()
     try terminal.writeOverScreen("garbage from elsewhere")
     try terminal.wait(for: "garbage from elsewhere")

@@ -16,7 +16,7 @@ struct FrameInput {
   let count: Int?
   let canStackPanes: Bool
   let hasPlayButtons: Bool
-  /// Whether the session has the first screen's film in place of the user's run.
+  /// Whether the context has the first screen's film in place of the session's run.
   let showsOpeningFilm: Bool
 
   var glyphs: GlyphSet { context.ui.glyphs }

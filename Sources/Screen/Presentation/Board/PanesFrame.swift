@@ -70,11 +70,13 @@ struct PanesFrame: ModeFrame {
     let session = input.session
     let context = input.context
     let seed = context.source.run.flatMap { $0.settings.isRecorded ? nil : $0.settings.seed }
+    // The position is the one at which the next key acts.
+    let source = input.showsOpeningFilm ? session.source : context.source
     return StatusLine(
-      view: context.cluster, event: context.cursor, eventCount: context.source.eventCount,
+      view: context.cluster, event: source.bookmark.event, eventCount: source.eventCount,
       mode: input.showsOpeningFilm ? "demo" : session.playback.status(idle: session.liveText), isLive: session.isLive, count: input.count,
       seed: seed, rules: session.trace.map { [$0.origin] } ?? context.source.run?.modeNames ?? [],
       followed: session.followed?.life.name, watched: context.source.run?.watched?.description,
-      showsPosition: !context.ui.viewer.prefersLargePictures && !input.showsOpeningFilm)
+      showsPosition: !context.ui.viewer.prefersLargePictures)
   }
 }

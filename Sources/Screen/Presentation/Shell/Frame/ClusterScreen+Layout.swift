@@ -52,7 +52,8 @@ extension ClusterScreen {
     }
     context.ui.subject = traits.showsPage ? nil : context.news?.lead
     return FrameInput(
-      size: size, session: shown, focus: panes.focus, context: context, hasDialog: !stack.isEmpty || !panes.views.isEmpty,
+      size: size, session: film == nil ? shown : session, focus: panes.focus, context: context,
+      hasDialog: !stack.isEmpty || !panes.views.isEmpty,
       hasDockedDialog: hasDockedDialog, views: panes.views, count: input.number.value, canStackPanes: rules.canStackPanes,
       hasPlayButtons: traits.hasPlayButtons, showsOpeningFilm: film != nil)
   }
