@@ -21,7 +21,7 @@ struct PanesFrame: ModeFrame {
     }
     var plan = FramePlan(layout: ScreenLayout(panes: needs), look: needs.paintsVectors ? .presenting : nil)
     if input.showsOpeningFilm {
-      plan.look = StageLook(showsTerms: true, traits: .audience)
+      plan.look = StageLook(showsTerms: true, showsSelection: true, traits: .audience)
       plan.look?.isAtRest = true
       plan.allowsKeyHints = false
     }
