@@ -1,4 +1,4 @@
-/// What the screen says about a step: an opening sentence, and others that it shows as far as they fit.
+/// What the screen says about a step: one sentence about one moment, and what explains it.
 package struct Headline: Hashable, Sendable {
   package enum Tone: Hashable, Sendable {
     case neutral, fastTrack, replication, election, commit, fault, violation
@@ -17,8 +17,6 @@ package struct Headline: Hashable, Sendable {
   private var clauses: Clauses?
   /// The sentences that follow from the opening one.
   package var explanations: [String] = []
-  /// The step's other moments. They come last, but an explanation gives way to them.
-  package var moments: [String] = []
   /// Whether the first explanation must be shown, even if it has to be cut.
   package let needsExplanation: Bool
 
@@ -34,8 +32,8 @@ package struct Headline: Hashable, Sendable {
     tone = item.tone
     lead = item.sentence
     clauses = item.clauses
-    explanations = item.reasons
     needsExplanation = item.tone == .violation
+    explanations = needsExplanation ? item.reasons : Array(item.reasons.prefix(1))
   }
 
   /// Makes the opening sentence's cause, if it has one, the first explanation.
@@ -46,5 +44,5 @@ package struct Headline: Hashable, Sendable {
   }
 
   /// Everything after the opening sentence. May be empty.
-  package var detail: String { (explanations + moments).joined(separator: " ") }
+  package var detail: String { explanations.joined(separator: " ") }
 }

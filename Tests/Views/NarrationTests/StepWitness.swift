@@ -33,7 +33,7 @@ struct StepWitness {
     let electionCount = after.elections.elections.count(where: \.isWon) - before.elections.elections.count(where: \.isWon)
     guard said(/(\d+) election/) == electionCount else { return false }
     guard let leader = after.leader, !leads(leader, term: after.running(leader)?.term, before) else { return true }
-    return news.headline.moments.contains { $0.contains("S\(leader) is elected") }
+    return news.items.contains { $0.sentence.contains("S\(leader) is elected") }
   }
 
   /// What the headline says, although it does not hold at the end of the step.
@@ -41,7 +41,7 @@ struct StepWitness {
     let headline = news.headline
     if (headline.lead + headline.detail).contains("on the classic track too") { return ["a repeated commit: \(headline)"] }
     return news.items.filter { item in
-      guard item.sentence == headline.lead || headline.moments.contains(where: { $0.hasSuffix(item.sentence) }) else { return false }
+      guard item.sentence == headline.lead else { return false }
       switch item.kind {
       case .crash: return item.nodes.contains { after.running($0) != nil }
       case .restart: return item.nodes.contains { after.running($0) == nil }

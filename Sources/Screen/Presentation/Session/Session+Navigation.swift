@@ -167,6 +167,7 @@ extension Session {
     // The step's first events may repeat those of the old branch, and so come before the fork.
     if run.branch >= start.branchCount { first = min(run.branches[run.branch].forkEvent, start.place.event) }
     playback.news.tell(since: run.bookmark == start.place ? run.cursor : first, in: run)
+    playback.continueScene(from: start.place, in: run)
   }
 
   /// Makes the headline tell the current event alone.

@@ -62,7 +62,7 @@ extension ClusterScreen {
     let isTurningPages = hasPages && session.playback.autoplay.isRunning
     return Playback.Surroundings(
       keys: keyMap, hasOverlay: isTurningPages ? hasDialogOrView : isCovered, turnsPages: hasPages,
-      showsCountdown: session.presenter.viewer.showsPressedKeys)
+      showsCountdown: session.presenter.viewer.showsPressedKeys, showsHeadline: !traits.showsPage)
   }
 
   private mutating func finishWork(at position: Int) {

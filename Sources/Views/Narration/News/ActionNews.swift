@@ -32,13 +32,7 @@ struct ActionNews {
     groups(of: step.milestones { if case .crashed(let node) = $0 { node } else { nil } }).map { group in
       let subject = Subject(group.values)
       var item = NewsItem(.crash, event: group.lastEvent, .fault, subject.says("crash", one: "crashes") + ".", about: subject)
-      let losses = lies(of: subject) + unwrittenValues(of: subject)
-      item.reasons = losses
-      let leader = step.run.record(of: group.lastEvent)?.context.newestLeader?.node
-      if cluster.leader == nil, let leader, subject.nodes.contains(leader) {
-        item.reasons.append("There is no leader until a node wins an election.")
-      }
-      if losses.isEmpty { item.reasons.append("Only what is on disk survives.") }
+      item.reasons = lies(of: subject) + unwrittenValues(of: subject)
       return item
     }
   }

@@ -13,16 +13,17 @@ struct FailoverNews {
   private let step: StepFacts
   private let action: Int
   private let election: NewsItem
-  private let latest: NewsItem
 
   /// How many of the latest requests are searched for open values.
   private static let requestCountMax: Int = 64
   /// The sentence takes the place of these.
-  private static let summedKinds: [NewsItem.Kind] = [.election, .commit, .secondCommit, .leadersCommit, .answer, .loss]
+  private static let summedKinds: [NewsItem.Kind] = [
+    .commit, .secondCommit, .leadersCommit, .answer, .loss, .retry, .stepDown, .failedCandidacy, .truncation, .replacement, .catchUp,
+  ]
 
-  /// Returns nil unless the latest news is a moment after the present leader's election.
+  /// Returns nil unless the latest news follows from the present leader's election.
   init?(_ run: Run, latest: NewsItem) {
-    guard latest.kind.isMoment, !latest.kind.isAction, latest.kind != .violation, latest.kind != .election else { return nil }
+    guard Self.summedKinds.contains(latest.kind) else { return nil }
     action = run.lastAction ?? 0
     guard action < run.cursor, let win = run.milestones(in: action + 1...run.cursor).last(where: { $0.kind == .election }) else {
       return nil
@@ -32,15 +33,9 @@ struct FailoverNews {
     guard let election = LeaderNews(step: step).items.first(where: { $0.kind == .election }) else { return nil }
     guard election.nodes.first == run.cluster.actingLeader else { return nil }
     self.election = election
-    self.latest = latest
   }
 
-  var news: News {
-    guard !Self.summedKinds.contains(latest.kind) else { return News([summary]) }
-    var aside = latest
-    aside.standing = .earlier
-    return News([summary, aside])
-  }
+  var news: News { News([summary]) }
 
   private var summary: NewsItem {
     let requests = openRequests

@@ -7,7 +7,7 @@ import Simulation
 import TextFormats
 
 extension Run {
-  /// Sums up a step with many requests in two sentences, and tells who leads if that has changed.
+  /// Sums up a step with many requests in two sentences.
   /// Nil for any other step, and if a violation is the news.
   func loadNews(since start: Int) -> News? {
     guard hasManyRequests(after: start), violation(after: start) == nil else { return nil }
@@ -21,7 +21,6 @@ extension Run {
     let lastRequest = cluster.requestHistory.records.last?.event ?? cursor
     var item = NewsItem(
       .request, event: lastRequest, .neutral, "\(subject) requests \(answeredCount == 1 ? "is" : "are") answered, \(waits).")
-    item.sumsUpStep = true
     item.requests = Array(requestCount - total..<requestCount)
     let step = StepFacts(self, since: start)
     let crashCount = step.milestones.count { if case .crashed = $0.development { true } else { false } }
@@ -34,7 +33,7 @@ extension Run {
     return News([item] + moments(of: step, besideRequestsFrom: requestCount - total))
   }
 
-  /// What a summary does not tell. The headline has room only for the present leader's election, and for the fates of older requests.
+  /// What a summary does not tell.
   private func moments(of whole: StepFacts, besideRequestsFrom first: Int) -> [NewsItem] {
     var step = whole
     step.milestones = whole.milestones.filter { milestone in
@@ -47,12 +46,7 @@ extension Run {
       }
     }
     var items = step.moments
-    for (position, item) in items.enumerated() {
-      let leader = cluster.leader.flatMap(cluster.running)
-      let isPresentLeader = item.kind == .election && item.term == leader?.term
-      let hasOlderRequest = item.requests.contains { $0 < first }
-      items[position].standing = isPresentLeader || hasOlderRequest ? .earlier : .outdated
-    }
+    for position in items.indices { items[position].standing = .earlier }
     return items
   }
 }

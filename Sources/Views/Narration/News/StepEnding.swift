@@ -48,7 +48,10 @@ struct StepEnding {
     case .restart: return node == nil
     case .election: return node?.role != .leader || node?.term != item.term
     case .stepDown: return node?.role == .leader
-    case .splitVote, .failedCandidacy: return items.contains { $0.kind == .election && $0.term ?? 0 > item.term ?? 0 }
+    case .splitVote, .failedCandidacy:
+      // The election that the user has started is the news.
+      if case .campaign? = step.run.input(of: item.event) { return true }
+      return items.contains { $0.kind == .election && $0.term ?? 0 > item.term ?? 0 }
     default: return false
     }
   }

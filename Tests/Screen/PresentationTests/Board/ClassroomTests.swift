@@ -69,7 +69,7 @@ import Testing
 
   @Test func aLongStepDoesNotSeemToOverwriteItsCommit() {
     let picture = picture(seed: 53, "P}K:settle\n")
-    #expect(picture.contains("S2 commits ‘x’ and ‘y’. Before that, S2 is elected"), "\(picture)")
+    #expect(picture.contains("S2 commits ‘x’ and ‘y’."), "\(picture)")
     #expect(!picture.contains("replace ‘y’"))
   }
 

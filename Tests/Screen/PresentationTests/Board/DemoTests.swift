@@ -25,7 +25,7 @@ import Testing
     driver.type("p\nLLK")
     #expect(driver.shows("Press d to drop them."))
     driver.type("dL")
-    #expect(driver.shows("it recovers ‘x’ at index 2"))
+    #expect(driver.shows("must keep x") && driver.shows("Press R to see what the voters reported."))
   }
 
   @Test("what is sent to a node while it is down arrives late, in a row of its own, unless the setting drops it", arguments: [false, true])

@@ -1,9 +1,11 @@
+import ClusterView
 import Explanations
-import Presentation
 import Runs
 import Simulation
 import TerminalUI
 import Testing
+
+@testable import Presentation
 
 @Suite("The headline tells the story of each step") struct NewsTests {
   private func presenter(_ cluster: String = "fast") throws -> ScreenDriver {
@@ -31,7 +33,7 @@ import Testing
     ("fast", "p\n}", "All 5 nodes now hold ‘x’."),
     ("fast", "P", "Clients propose ‘x’ at S2 and ‘y’ at S3."),
     ("fast", "45x", "S4 and S5 crash."),
-    ("fast", "p\n3}", "on the fast track after 2 delays. S2 answers its client for ‘x’ after 3 delays."),
+    ("fast", "p\n3}", "on the fast track after 2 delays."),
     ("fast", "p\n}}}}", "S2, S3, S4 and S5 acknowledge what is already committed."),
     ("fast", "p\n}}Kd}}}}}", "S4 commits the recovered ‘x’ again, with its no-op."),
     ("fast", "p\n}Kd2t}}}}}", "S3, S4 and S5 now know that ‘x’ is committed."),
@@ -105,16 +107,22 @@ import Testing
     #expect(driver.picture(180, 50).contains("S4 and S5 were cut off"), "\(driver.picture(180, 50))")
   }
 
-  @Test func aStepDownBeforeAnElectionIsDated() throws {
-    let driver = try presenter("classic")
-    driver.type(":remove 1\n:settle\nv")
-    #expect(driver.picture(180, 50).contains("Before that, S1 steps down"), "\(driver.picture(180, 50))")
+  @Test(arguments: [
+    ("seed=1 classic", ":remove 1\n:settle\n"), ("seed=35055 recommended", "1p\nK}t}"), ("seed=1 fast", "P}}}K:wait 4000\ngG"),
+    ("seed=1 recommended", ":isolate 1\n:propose 1 a\n:propose 3 b\n}}:wait 4000\n"),
+  ])
+  func aLongStepIsToldByOneMoment(cluster: String, keys: String) throws {
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    driver.type(keys)
+    let picture = driver.picture(180, 50)
+    let news = try #require(driver.application.context().news)
+    #expect(news.items.count > 1)
+    #expect(news.items.filter { picture.contains($0.sentence) } == [news.lead], "\(picture)")
   }
 
-  @Test func theAnswersToAnEarlierCampaignAreDated() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=35055 recommended")).run))
-    driver.type("1p\nK}t}")
-    #expect(driver.picture(180, 50).contains("Before that, S3, S4 and S5 ignore S2"), "\(driver.picture(180, 50))")
+  @Test func anElectionMattersMoreThanTheRetryThatItCauses() throws {
+    let retry = NewsItem(.retry, event: 9, .fastTrack, "A retry.")
+    #expect(News([retry, NewsItem(.election, event: 5, .election, "An election.")]).lead.kind == .election)
   }
 
   @Test func aSlowLinkIsNotBlamedForAnElection() throws {

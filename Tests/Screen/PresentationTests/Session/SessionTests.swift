@@ -17,7 +17,7 @@ import Testing
     #expect(driver.block(2, 2) == "(x)")
     driver.type("7l")
     #expect(driver.block(1, 2) == "xt1✓")
-    #expect(driver.words(120, 36).contains("S1 commits ‘x’ on the fast track after 2 delays. Classic Raft needs 3. Press w"))
+    #expect(driver.words(120, 36).contains("S1 commits ‘x’ on the fast track after 2 delays. Classic Raft needs 3."))
   }
 
   @Test("f switches proposals between the classic track and the fast track")
@@ -345,7 +345,7 @@ import Testing
     #expect(driver.application.run.eventCount == crashed, "the idle events of a stalled cluster are not added to the run")
     driver.type("KL")
     #expect(driver.shows("S2 did not win term 2: it had 1 of the 3 votes needed."))
-    #expect(driver.picture(200, 60).contains("There is no quorum, so nobody can win. S2 starts an election in term 3."))
+    #expect(driver.picture(200, 60).contains("There is no quorum, so nobody can win."))
     driver.type("gH")
     #expect(driver.shows("There is no earlier milestone."))
   }

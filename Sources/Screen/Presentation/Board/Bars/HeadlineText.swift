@@ -3,7 +3,7 @@ import Pictures
 import Raft
 import TerminalUI
 
-/// The headline text: the news of the last step, followed by a suggestion for the next key to press if there is room.
+/// The headline text: the news of the last step, and one more sentence that explains it or suggests the next key to press.
 struct HeadlineText {
   private(set) var headline: Headline
   /// A hint that suggests which key to press next.
@@ -12,11 +12,10 @@ struct HeadlineText {
   private var styledLead: StyledText { StyledText(headline.lead + " ", headline.tone.role, .bold) }
 
   private var styledExplanations: [StyledText] { headline.explanations.map { StyledText($0 + " ") } }
-  private var styledMoments: [StyledText] { headline.moments.map { StyledText($0 + " ", .text, .bold) } }
 
   /// The rows that the whole headline needs in a rectangle of this width.
   func height(inWidth width: Int, glyphs: GlyphSet) -> Int {
-    Self.lines(keepingWhole: ([styledLead] + styledExplanations + styledMoments).map(glyphs.show), width: width - 2).count
+    Self.lines(keepingWhole: ([styledLead] + styledExplanations).map(glyphs.show), width: width - 2).count
   }
 
   /// Starts a new line for a sentence that does not fit in the rest of the current one.
@@ -40,10 +39,9 @@ struct HeadlineText {
     guard !room.isEmpty else { return }
     let lead: StyledText = includesLead ? styledLead : StyledText()
     var explanations = styledExplanations
-    var moments = styledMoments
     var hint = [StyledText(advice, .dim)]
     func wrapped() -> [StyledText] {
-      let sentences = ([lead] + explanations + moments + hint).map(canvas.glyphs.show)
+      let sentences = ([lead] + explanations + hint).map(canvas.glyphs.show)
       let unbroken = Self.lines(keepingWhole: sentences, width: room.width)
       // A second explanation is not worth a block of text.
       if unbroken.count <= room.height || explanations.count > 1 { return unbroken }
@@ -57,7 +55,7 @@ struct HeadlineText {
         hint = []
       } else if explanations.count > explanationCountMin {
         explanations.removeLast()
-      } else if moments.popLast() == nil {
+      } else {
         break
       }
       lines = wrapped()
@@ -73,40 +71,33 @@ extension HeadlineText {
       .neutral, context.ui.title.map { $0.last?.isPunctuation == true ? $0 : $0 + "." } ?? "This is the start of the run.")
     headline = context.headline ?? start
     let hasBanner = context.ui.layout?.banner.isEmpty == false
-    advice = context.ui.showsKeyHints && !hasBanner ? Self.advice(context) : ""
+    let move = context.ui.showsKeyHints && !hasBanner ? Self.nextMove(context) : nil
+    // The tallies say what was recovered.
+    if move == .showReports && !headline.needsExplanation { headline.explanations = [] }
+    let hasRoomForAdvice = headline.explanations.isEmpty || headline.needsExplanation
+    advice = move.map { hasRoomForAdvice ? Self.advice(for: $0, context) : "" } ?? ""
     if let layout = context.ui.layout, hasBanner {
       // An audience gets one sentence. The picture explains it.
       if !headline.needsExplanation { headline.explanations = [] }
-      if !fits([headline.lead], in: layout.banner) { headline.shortenLead() }
-      shareMoments(with: layout)
+      if !fits(headline.lead, in: layout.banner) { headline.shortenLead() }
     }
   }
 
-  private func fits(_ sentences: [String], in rect: Rect) -> Bool {
-    StyledText(sentences.joined(separator: " ")).wrapped(toColumns: max(rect.width - 2, 1)).count <= rect.height
+  private func fits(_ sentence: String, in rect: Rect) -> Bool {
+    StyledText(sentence).wrapped(toColumns: max(rect.width - 2, 1)).count <= rect.height
   }
 
-  /// Moves moments up into the banner, as far as the lines under it cannot hold them all.
-  private mutating func shareMoments(with layout: ScreenLayout) {
-    let below = layout.headline.isEmpty ? layout.notice : layout.headline
-    while let next = headline.moments.first, !fits(headline.moments, in: below), fits([headline.lead, next], in: layout.banner) {
-      headline.lead += " " + headline.moments.removeFirst()
-      headline.explanations = []
-    }
+  private static func nextMove(_ context: RenderContext) -> NextMove? {
+    let offersForecast = !context.ui.isInExercise
+    let move = context.source.nextMove(
+      at: context.ui.selectedNode, in: context.cluster, after: context.news, offersForecast: offersForecast)
+    return context.ui.isPlaying && move != .explain && move != .showReports ? nil : move
   }
 
-  private static func advice(_ context: RenderContext) -> String {
-    let node = context.ui.selectedNode
-    let view = context.cluster
-    guard let move = context.source.nextMove(at: node, in: view, after: context.news, offersForecast: !context.ui.isInExercise) else {
-      return ""
-    }
-    if context.ui.isPlaying && move != .explain && move != .showReports { return "" }
+  private static func advice(for move: NextMove, _ context: RenderContext) -> String {
     let keys = context.keys
-    let name = view.name(of: node)
+    let name = context.cluster.name(of: context.ui.selectedNode)
     switch move {
-    // The key explains the lead, and not the sentence that the hint would follow.
-    case .explain where context.headline?.moments.isEmpty == false: return ""
     case .explain: return "Press \(keys.name(of: .why)) to see why."
     case .showReports: return "Press \(keys.name(of: .recovery)) to see what the voters reported."
     case .showForecast: return "Press \(keys.name(of: .recovery)) to see what each quorum would keep."

@@ -162,7 +162,9 @@ struct RaceMode: Sendable {
       guard session.playback.play.isPlaying else { return false }
       guard play(milliseconds: milliseconds, in: &session) else { return session.playback.isAnimated }
     }
+    let banner = report.banner.text
     updateReport(isPlaying: pace != nil)
+    if report.banner.text != banner { pace?.allowReading() }
     return true
   }
 

@@ -12,12 +12,13 @@ struct Pace: Sendable {
     /// Whether any message is on its way.
     fileprivate let hasMotion: Bool
 
-    init(from start: UInt64, to end: UInt64, messages: [InFlightMessage], tickMicroseconds: UInt64) {
+    /// - Parameter isRoutine: Whether all the messages matter as little as heartbeats.
+    init(from start: UInt64, to end: UInt64, messages: [InFlightMessage], tickMicroseconds: UInt64, isRoutine: Bool = false) {
       var rate: Double = Double(tickMicroseconds) / Pace.tickMilliseconds
       var hasMotion: Bool = false
       for message in messages where !message.isHeld && message.dueAt > max(start, message.sentAt) {
-        rate = min(
-          rate, Double(message.dueAt - message.sentAt) / (message.isHeartbeat ? Pace.heartbeatMilliseconds : Pace.delayMilliseconds))
+        let flight = isRoutine || message.isHeartbeat ? Pace.heartbeatMilliseconds : Pace.delayMilliseconds
+        rate = min(rate, Double(message.dueAt - message.sentAt) / flight)
         hasMotion = true
       }
       (self.start, self.end, microsecondsPerMillisecond, self.hasMotion) = (start, max(start, end), rate, hasMotion)
@@ -35,16 +36,25 @@ struct Pace: Sendable {
   private static let heartbeatMilliseconds: Double = 280
   /// The real time from one tick to the next while nothing is in flight.
   private static let tickMilliseconds: Double = 300
+  /// The least real time for which a headline is shown: a second, whichever frame it appears in.
+  private static let readingMilliseconds: Double = 1000 + Double(frameMilliseconds)
 
   /// The simulated time on the screen, in microseconds.
   private(set) var time: UInt64
   /// The real time for which the picture still stands still, in milliseconds.
   private(set) var hold: Double
+  /// The real time that must still pass before the next event, in milliseconds. Messages move more slowly to fill it.
+  private var reading: Double = 0
 
   init(at time: UInt64, holding hold: Double = 0) {
     self.time = time
     self.hold = hold
   }
+
+  /// Delays the next event until a new headline has been read.
+  ///
+  /// - Parameter haste: How much faster than the user's speed the run is playing.
+  mutating func allowReading(haste: Double = 1) { reading = Self.readingMilliseconds * haste }
 
   /// Uses up real time, but no more than it takes to reach the next event.
   ///
@@ -52,22 +62,28 @@ struct Pace: Sendable {
   mutating func spend(_ milliseconds: inout Double, on stretch: Stretch) -> Bool {
     let held: Double = min(hold, milliseconds)
     hold = hold - held
+    reading = max(reading - held, 0)
     milliseconds = milliseconds - held
     guard hold <= 0 else { return false }
-    if milliseconds >= stretch.milliseconds {
+    let duration: Double = max(stretch.milliseconds, reading)
+    if milliseconds >= duration {
       time = stretch.end
-      milliseconds = milliseconds - stretch.milliseconds
+      reading = 0
+      milliseconds = milliseconds - duration
       return true
     }
-    time = min(stretch.start + UInt64((milliseconds * stretch.microsecondsPerMillisecond).rounded(.up)), stretch.end)
+    let rate: Double = stretch.microsecondsPerMillisecond * (stretch.milliseconds / duration)
+    time = min(stretch.start + UInt64((milliseconds * rate).rounded(.up)), stretch.end)
+    reading = max(reading - milliseconds, 0)
     milliseconds = 0
     return false
   }
 
   /// The real time until the picture changes, in whole milliseconds.
   func wakeAfterMilliseconds(on stretch: Stretch, speed: Double, isAnimated: Bool) -> Int {
-    if hold <= 0 && isAnimated && stretch.hasMotion { return Self.frameMilliseconds }
-    let wait: Double = hold + (isAnimated && stretch.hasMotion ? 0 : stretch.milliseconds)
+    let isMoving = isAnimated && stretch.hasMotion
+    if hold <= 0 && isMoving { return Self.frameMilliseconds }
+    let wait: Double = isMoving ? hold : max(hold + stretch.milliseconds, reading)
     return max(Int(min(wait / speed, 60_000).rounded(.up)), Self.frameMilliseconds / 2)
   }
 
@@ -91,8 +107,8 @@ extension ChangeKind {
   fileprivate var holdMilliseconds: Double? {
     switch self {
     case .violation, .election, .commitFast, .commitClassic, .loss: 2000
-    case .fault, .heal, .snapshot, .directCommit, .retry, .read, .setback, .replacement, .repair, .membership: 1200
-    case .request, .command, .decision, .recovery: nil
+    case .fault, .heal, .snapshot, .directCommit, .retry, .read, .setback, .repair, .membership: 1200
+    case .request, .command, .decision, .recovery, .replacement: nil
     }
   }
 }

@@ -14,6 +14,8 @@ extension Playback {
     /// Whether autoplay turns pages instead of playing events.
     let turnsPages: Bool
     let showsCountdown: Bool
+    /// False on a lesson's page, which has its own text.
+    let showsHeadline: Bool
   }
 
   /// Nearly every scenario begins with the same election, so autoplay hurries through it.
@@ -119,7 +121,8 @@ extension Playback {
       default: nil
       }
     return Pace.Stretch(
-      from: time, to: due ?? time, messages: run.messagesInFlight, tickMicroseconds: run.settings.tickMicroseconds)
+      from: time, to: due ?? time, messages: run.messagesInFlight, tickMicroseconds: run.settings.tickMicroseconds,
+      isRoutine: news.isResending && movement == nil)
   }
 
   /// Advances simulated time, and plays the events that fall due.
@@ -135,8 +138,9 @@ extension Playback {
       let place = run.bookmark
       update.actions += playEvent(in: &run, around.keys)
       update.needsRedraw = true
-      if run.bookmark != place { news.follow(from: place, in: run) }
+      let hasNews = run.bookmark != place && news.follow(from: place, in: run)
       current.move(toCursorOf: run)
+      if hasNews && around.showsHeadline { current.pace.allowReading(haste: speed(in: run) / play.speed) }
       let endsPage = isPageMoving && movement == nil
       if endsPage, let action { news.tell(resultOf: action, in: run) }
       let standsStill = endsPage || (isPacing(around) && current.pace.hold >= Self.glideMilliseconds)

@@ -93,6 +93,15 @@ struct Playback: Sendable {
     movement?.action = run.cursor
   }
 
+  /// Keeps the picture of a playing run across the user's action, and gives the audience time to read about it.
+  mutating func continueScene(from place: Bookmark, in run: Run) {
+    guard play.isPlaying, let scene = scene(at: place), run.branch == place.branch, run.cursor > place.event else { return }
+    guard run.record(of: run.cursor)?.isUsersAction == true else { return }
+    var next = Scene(at: run, start: scene.start)
+    next.pace.allowReading()
+    self.scene = next
+  }
+
   /// Starts autoplay's pause before its next step.
   mutating func wait(_ step: Autoplay.StepKind) { autoplay.wait(step, speed: play.speed) }
 

@@ -86,14 +86,13 @@ import UserFiles
     #expect(driver.application.wakeAfterMilliseconds == nil)
   }
 
-  @Test("The news of a long load sums up that load, and names the new leader") func loadNews() throws {
+  @Test("The news of a long load sums up that load") func loadNews() throws {
     driver.command("load 20")
     let start = driver.application.cursor
     driver.command("load 150 with crashes")
     driver.wait(100)
     let headline = try #require(driver.application.run.news(since: start)).headline
     #expect(picture.contains("150 requests are answered"))
-    #expect(headline.moments == ["S3 is elected leader of term 4."])
     #expect(headline.explanations.count == 1)
     #expect(headline.explanations[0].matches(of: /\d+/).dropFirst(2).compactMap { Int($0.0) }.reduce(0, +) == 150)
   }
