@@ -18,9 +18,9 @@ package struct Fan: Hashable, Sendable {
 
   /// One message of a fan, and what came of its arrival.
   package struct Wire: Hashable, Sendable {
-    package let message: MessageView
+    package var message: MessageView
     /// What the receiver did about the message.
-    package internal(set) var notes: [BoardNote] = []
+    package var notes: [BoardNote] = []
   }
 
   /// Never empty, and at most one for each peer. In a wave, the wires of replies all have the same status.

@@ -9,7 +9,7 @@ package struct MessageView: Hashable, Sendable {
     case held
     /// The message is still in the network but cannot arrive, because its link is cut or its receiver is down.
     case blocked
-    /// The message was blocked at this point of the sequence diagram. It goes on in a later row.
+    /// The message was blocked at this point of a picture. It may go on in a later row or column.
     case waited
     case received
     case lost

@@ -63,6 +63,8 @@ package struct RequestDelays: Hashable, Sendable {
   package var arrivals: [Int] = []
   /// The delays, counted from 1, that began only when a timer fired.
   package var delaysAfterTimer: [Int] = []
+  /// The message that ends each delay, including those to come. Empty unless a copy of the cluster has shown them.
+  package var foreseenMessages: [Int] = []
   package var isWaiting: Bool = false
   package var commitEvent: Int?
   package var answerEvent: Int?

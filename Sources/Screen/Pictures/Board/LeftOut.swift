@@ -3,17 +3,15 @@ import Raft
 import TerminalUI
 import TextFormats
 
-/// Counts the tallies and the messages in the network that a board does not draw.
+/// Counts the tallies and the messages in flight for which a board has no room. Heartbeats and blocked messages are not missed.
 struct LeftOut {
   private let tallyCount: Int
   /// The kinds that can still change something come first.
   private var kinds: [(name: String, count: Int)] = []
-  private var blockedCount: Int = 0
 
   init(_ messages: [MessageView], tallyCount: Int) {
     self.tallyCount = tallyCount
-    blockedCount = messages.count { $0.status == .blocked }
-    let moving = messages.filter { $0.status != .blocked }
+    let moving = messages.filter { $0.status != .blocked && !$0.isIdleHeartbeat }
     func isRoutine(_ message: MessageView) -> Bool { message.isRoutine || message.isBookkeeping }
     for message in moving.filter({ !isRoutine($0) }) + moving.filter(isRoutine) {
       let name = Self.name(of: message.content)
@@ -24,8 +22,7 @@ struct LeftOut {
   /// Longest first. Empty if everything is drawn.
   var forms: [StyledText] {
     let tallies = tallyCount > 0 ? [counted(tallyCount, "tally", "tallies")] : []
-    var groups = kinds.map { (text: counted($0.count, $0.name), count: $0.count) }
-    if blockedCount > 0 { groups.append(("\(blockedCount) blocked", blockedCount)) }
+    let groups = kinds.map { (text: counted($0.count, $0.name), count: $0.count) }
     guard !groups.isEmpty else { return tallies.flatMap { ["not drawn: " + $0, "+" + $0] }.map { StyledText($0, .dim) } }
     var forms: [String] = []
     for namedCount in (0...groups.count).reversed() {
@@ -53,4 +50,9 @@ struct LeftOut {
     default: "message"
     }
   }
+}
+
+extension MessageView {
+  /// The heartbeats that confirm a read are not idle.
+  fileprivate var isIdleHeartbeat: Bool { isRoutine && (content.kind == .heartbeat || content.kind == .heartbeatResponse) }
 }

@@ -104,6 +104,7 @@ package struct RaceBoards {
     if story?.past.isEmpty != false && story?.present.isEmpty != false { story = nil }
     var quiet = look
     quiet.traits = .audience
+    quiet.isPlaying = finish != nil
     var earlier = view
     earlier.requestDelays = []
     return Part(view: view, rows: rows, style: style, story: story ?? WaveStory(earlier, quiet, among: rows.ids, about: nil))

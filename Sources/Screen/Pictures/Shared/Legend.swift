@@ -41,6 +41,7 @@ package enum Legend {
         LegendEntry("vote, ack", "A proposer counts the leader's ack among the votes."),
         LegendEntry("+commit", "A second append follows on the same wires, with the commit index."),
         LegendEntry("x ✓", sign: "append", "An append that only announces the commit of x."),
+        LegendEntry("×3", sign: " ×", "These messages have been sent three times."),
         LegendEntry("⋮", "Columns are left out here.", Style(.dim)),
         LegendEntry("S1 S2▷ ·┃", sign: "┃", "A tally: counted, in flight, still missing, and the finishing line."),
       ]),

@@ -1,7 +1,7 @@
 import ClusterView
 import TerminalUI
 
-/// The columns that a board has drawn. While a run plays, each keeps its width, new ones join on the right, and the oldest leave.
+/// The columns that a board has drawn. While a run plays, each keeps its width and its arrows, and new ones join on the right.
 package struct ShownColumns: Sendable {
   struct Place: Sendable {
     /// Nil where columns are left out.
@@ -13,6 +13,6 @@ package struct ShownColumns: Sendable {
   var places: [Place]
   let area: Rect
   var event: Int
-  /// The messages whose column has left before they arrived.
-  var departed: Set<Int> = []
+  /// The messages in flight that get no column, because they are repeats or because theirs has left.
+  var skipped: Set<Int> = []
 }

@@ -20,9 +20,18 @@ struct WaveColumn: Sendable {
   /// Which of a request's delays the column is, counted from 1.
   var delay: Int?
   var isAfterTimer: Bool = false
+  /// Whether a column on its left has made room for a newer one.
+  var followsGap: Bool = false
+  /// How often each node has sent the column's messages again.
+  var repeatCounts: [NodeID: Int] = [:]
+  /// The numbers of the commit notices that share the column.
+  var notices: [Int] = []
 
   /// The event in which the column began.
   var start: Int { fans.first?.first.sentIn ?? notes.first?.event ?? 0 }
+
+  /// The last event in which one of its messages moved, or one of its nodes did something.
+  var end: Int { (fans.flatMap { $0.wires }.map { $0.message.lastMove } + notes.map { $0.event }).max() ?? 0 }
 
   var isInFlight: Bool { fans.contains { $0.has(.inFlight) || $0.has(.held) } }
 
@@ -83,6 +92,12 @@ extension Fan {
 }
 
 extension MessageView {
+  /// The event of its arrival or, if it was stopped, of its sending. `Int.max` while it is on its way.
+  var lastMove: Int {
+    if status == .inFlight || status == .held { return .max }
+    return status == .received ? endedIn ?? sentIn : sentIn
+  }
+
   fileprivate var arrivalOrder: (event: Int, due: UInt64)? {
     if status == .received { return (endedIn ?? 0, 0) }
     return status == .inFlight ? (.max, flight?.upperBound ?? 0) : nil

@@ -5,7 +5,12 @@ import Raft
 extension Fan {
   var isCopy: Bool { first.content.isCopy }
   var isElection: Bool { first.content.purpose == .election }
+  /// Whether the fan is an append that only carries a commit index.
+  var isCommitNotice: Bool { kind == .append && !first.content.hasEntries }
   var isStopped: Bool { wires.allSatisfy { $0.message.status.isStopped } }
+
+  /// Whether the fan's arrival has made a node win, commit or answer.
+  var hasOutcome: Bool { notes.contains { [.election, .commit, .answer, .violation].contains($0.kind) } }
 
   /// Whether the fan's sender sent it on its own, as the note says.
   func isCaused(by note: BoardNote) -> Bool {
@@ -19,9 +24,9 @@ extension Fan {
     return isElection
   }
 
-  /// Whether the two are supporting replies from different nodes for one count, and have come equally far.
+  /// Whether the two are supporting replies from different nodes for one count.
   func isCounted(with other: Fan) -> Bool {
-    guard isReply, first.to == other.first.to, first.status == other.first.status, isCopy == other.isCopy else { return false }
+    guard isReply, first.to == other.first.to, isCopy == other.isCopy else { return false }
     guard first.content.index == other.first.content.index, !first.content.isRefusal, !other.first.content.isRefusal else { return false }
     return !isBookkeeping && !contains { message in other.contains { $0.from == message.from } }
   }
@@ -88,5 +93,5 @@ extension Fan {
 }
 
 extension MessageView.Status {
-  var isStopped: Bool { self == .blocked || self == .lost }
+  var isStopped: Bool { self == .blocked || self == .waited || self == .lost }
 }

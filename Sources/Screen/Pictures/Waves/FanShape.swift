@@ -42,7 +42,7 @@ struct FanShape {
       end.deeds = deeds(on: wires, style)
       receivers.append(end)
       // A reason or a change of leader is worth its width. Among numbered delays, a commit can do with a check mark.
-      let kinds: [BoardNote.Kind] = [.election, .stepDown, .refusal] + (style.hasTitles ? [] : [.commit, .answer])
+      let kinds: [BoardNote.Kind] = [.violation, .election, .stepDown, .refusal] + (style.hasTitles ? [] : [.commit, .answer])
       let isNews = wires.flatMap { $0.notes }.contains { kinds.contains($0.kind) }
       guard isNews, let deed = end.deeds.last else { continue }
       let hasSpareLine = style.nodesWithSpareLine.contains(message.to)
@@ -108,8 +108,8 @@ struct FanShape {
     let notes = wires.flatMap { $0.notes }.filter { $0.kind != .earlierRival }
     var parts: [StyledText] = []
     // A change of leader, a commit or a refusal is the news, whatever else the node did.
-    let ordered = notes.filter { [.election, .stepDown, .commit, .refusal].contains($0.kind) } + notes
-    for note in ordered where !parts.contains(style.text(of: note)) { parts.append(style.text(of: note)) }
+    let ordered = notes.filter { [.violation, .election, .stepDown, .commit, .refusal].contains($0.kind) } + notes
+    for text in ordered.map(style.text) where !parts.contains(where: { $0.plain == text.plain }) { parts.append(text) }
     guard let first = parts.first else { return [] }
     var forms = [parts.dropFirst().reduce(first) { $0 + ", " + $1 }, first]
     let isOutcome = ordered.first?.kind == .commit || ordered.first?.kind == .answer

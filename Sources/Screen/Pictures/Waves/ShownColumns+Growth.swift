@@ -21,113 +21,110 @@ extension ShownColumns {
   /// These columns, brought up to the last of the events that have been played. Nil if the picture has to start afresh.
   func growing(with story: WaveStory, _ look: ClusterLook, _ style: WaveStyle, in area: Rect, events: ClosedRange<Int>) -> ShownColumns? {
     guard area == self.area, events.contains(event), events.count > 1, look.selectedMessage == nil else { return nil }
+    // A page or a slide rests on the same picture, however it was reached.
+    guard !look.restsOnSubject else { return nil }
+    let wires = story.traffic.wiresByNumber
     var next = self
-    next.event = events.upperBound
-    next.refresh(from: story.traffic)
+    next.refresh(from: wires)
+    if !look.hasText { next.countRepeats(in: story, wires) }
     let told = (story.past + story.present).filter { $0.rank != .aside && !$0.isHeartbeat(in: look) }
-    next.renumber(for: told)
-    for column in told.sorted(by: { $0.start < $1.start }) where !next.merge(column) {
-      if isNew(column), look.hasText || column.isWorthAdding(to: story) { next.append(column, story, style) }
+    for column in told.sorted(by: { $0.start < $1.start }) { next.add(column, story, look, style) }
+    next.number(told)
+    for column in story.present where column.isInFlight && (!look.isPlaying || column.isHeartbeat(in: look)) {
+      next.fillSpareRoom(with: column, story, style)
     }
-    if let heartbeats = story.present.first(where: { $0.isHeartbeat(in: look) }) { next.fillSpareRoom(with: heartbeats, style) }
-    // A page's text may speak of messages that have left.
-    let lacksTopic = told.contains { $0.rank == .essential && next.position(of: $0) == nil }
-    return look.hasText && look.restsOnSubject && lacksTopic ? nil : next
+    next.skipped = next.skipped.filter { wires[$0]?.message.status == .inFlight }
+    next.event = events.upperBound
+    return next
   }
 
   /// Gives the messages their present fates. What was drawn only because there was room leaves, as far as nothing has to move for that.
-  private mutating func refresh(from traffic: Traffic) {
+  private mutating func refresh(from wires: [Int: Fan.Wire]) {
     while places.last?.column?.rank == .aside { places.removeLast() }
-    var wires: [Int: Fan.Wire] = [:]
-    for fan in traffic.fans {
-      for wire in fan.wires { wires[wire.message.number] = wire }
-    }
-    departed = departed.filter { wires[$0]?.message.status.isPending == true }
     for position in places.indices {
-      let fans = places[position].fans.compactMap { $0.refreshed(from: wires) }
-      places[position].column?.fans = fans
+      guard var column = places[position].column, !column.fans.isEmpty else { continue }
+      column.fans = column.fans.compactMap { $0.refreshed(from: wires) }
+      // A commit notice may also have become the rider of an append.
+      if let append = column.fans.first, append.kind == .append {
+        column.takeNotes(of: (append.numbers + column.notices).compactMap { wires[$0] })
+      }
+      places[position].column = column
     }
   }
 
-  /// The numbers are those of one request's delays.
-  private mutating func renumber(for told: [WaveColumn]) {
+  /// The numbers are those of one request's delays. None are counted across an election.
+  private mutating func number(_ told: [WaveColumn]) {
     guard told.contains(where: { $0.delay != nil }) else { return }
     for position in places.indices { places[position].column?.delay = nil }
+    var start = 0
+    let end = places.firstIndex { $0.fans.first?.isElection == true && $0.column?.start ?? 0 > told[0].start } ?? places.count
+    for column in told where column.delay != nil {
+      guard let position = position(of: column), position >= start, position < end else { continue }
+      places[position].column?.delay = column.delay
+      start = position + 1
+    }
   }
 
-  /// No delays are counted across an election.
-  private func isAfterElection(_ position: Int) -> Bool { places.prefix(position + 1).contains { $0.fans.first?.isElection == true } }
-
-  private func position(of column: WaveColumn) -> Int? {
-    if column.fans.isEmpty { return places.firstIndex { $0.column?.notes.contains(where: column.notes.contains) == true } }
+  /// The last place that has any of a column's messages.
+  func position(of column: WaveColumn) -> Int? {
     let numbers = Set(column.fans.flatMap { $0.numbers })
-    let kind = column.fans[0].kind
-    return places.firstIndex { place in
-      place.fans.contains { $0.isReply == kind.isResponse && $0.contains { numbers.contains($0.number) } }
-    }
+    return places.lastIndex { $0.numbers.contains(where: numbers.contains) }
   }
 
-  /// Adds a column's messages to the place that has some of them, or their fellow replies. Returns false if there is none.
-  private mutating func merge(_ column: WaveColumn) -> Bool {
-    guard let position = position(of: column) ?? positionOfFellows(of: column) else { return false }
-    if let delay = column.delay, !isAfterElection(position) { places[position].column?.delay = delay }
-    guard let replies = column.fans.first, replies.isReply else {
-      let known = Set(places.flatMap { $0.fans }.flatMap { $0.numbers })
-      let rivals = column.fans.filter { !$0.numbers.contains(where: known.contains) && $0.has(.inFlight) }
-      let fits = (places[position].fans.count + rivals.count) * FanShape.bareWidth <= places[position].width
-      if fits { places[position].column?.fans += rivals }
-      return true
+  private mutating func add(_ column: WaveColumn, _ story: WaveStory, _ look: ClusterLook, _ style: WaveStyle) {
+    guard let fresh = unseenPart(of: column), !joinFellows(fresh, of: column), !joinRivals(fresh, of: column) else { return }
+    guard look.hasText || (!shareColumn(with: fresh) && !isBesideDirectCount(fresh) && fresh.isWorthAdding(to: story)) else { return }
+    places.append(Place(column: fresh, width: width(of: fresh, story, style)))
+    makeRoom(for: story, width: style.width + 1)
+  }
+
+  /// Nil unless the column has something that is not drawn yet, and that is under way or has happened since the last frame.
+  private func unseenPart(of column: WaveColumn) -> WaveColumn? {
+    guard column.end > event else { return nil }
+    var part = column
+    part.notes.removeAll { $0.event <= event }
+    let shown = Set(places.flatMap { $0.numbers })
+    let latestStart = places.compactMap { $0.column?.start }.max() ?? 0
+    part.fans = column.fans.compactMap { whole in
+      var fan = whole
+      fan.wires.removeAll { shown.contains($0.message.number) }
+      // The rest of an old broadcast would stand to the right of what came after it.
+      if !fan.isReply { fan.wires.removeAll { $0.message.lastMove < latestStart } }
+      let isNeeded = fan.hasOutcome || (fan.isReply && column.delay != nil)
+      if !isNeeded { fan.wires.removeAll { skipped.contains($0.message.number) } }
+      return fan.wires.contains { $0.message.lastMove > event } ? fan : nil
     }
-    let known = Set(places.flatMap { $0.fans }.flatMap { $0.numbers })
-    let senders = places[position].fans[0].wires.map { $0.message.from }
-    places[position].column?.fans[0].wires += replies.wires.filter {
-      !known.contains($0.message.number) && !senders.contains($0.message.from)
-    }
+    return part.fans.isEmpty && part.notes.isEmpty ? nil : part
+  }
+
+  /// Adds replies to the place that has the others of their count. Returns false if there is none.
+  private mutating func joinFellows(_ fresh: WaveColumn, of whole: WaveColumn) -> Bool {
+    guard let replies = fresh.fans.first, replies.isReply else { return false }
+    let place = position(of: whole) ?? places.lastIndex { place in place.fans.first.map(replies.answersLike) == true }
+    guard let place, let fellows = places[place].fans.first, fellows.isReply, fellows.first.to == replies.first.to else { return false }
+    let repeatsSender = fellows.contains { old in replies.contains { $0.from == old.from } }
+    // A reply never stands left of its cause.
+    let hasLaterCause = places.dropFirst(place + 1).contains { later in later.fans.contains { $0.causes(replies) } }
+    guard !repeatsSender, !hasLaterCause else { return false }
+    places[place].column?.fans[0].wires += replies.wires
     return true
   }
 
-  private func positionOfFellows(of column: WaveColumn) -> Int? {
-    guard let replies = column.fans.first, replies.isReply, isNew(column) else { return nil }
-    let position = places.lastIndex { place in place.fans.first.map(replies.answersLike) == true }
-    guard let position, !places[position].fans[0].contains(where: { old in replies.contains { $0.from == old.from } }) else { return nil }
-    // A reply never stands left of its cause.
-    let hasLaterCause = places.dropFirst(position + 1).contains { place in place.fans.contains { $0.causes(replies) } }
-    return hasLaterCause ? nil : position
+  /// Puts a fan beside its rivals, if they have the room and none of their arrows has arrived.
+  private mutating func joinRivals(_ fresh: WaveColumn, of whole: WaveColumn) -> Bool {
+    guard let fan = fresh.fans.first, let place = position(of: whole) else { return false }
+    let rivals = places[place].fans
+    let fits = (rivals.count + fresh.fans.count) * FanShape.bareWidth <= places[place].width
+    guard fits, !fan.isReply, rivals.allSatisfy({ fan.competes(with: $0) && !$0.has(.received) }) else { return false }
+    places[place].column?.fans += fresh.fans
+    return true
   }
+}
 
-  /// Whether a column is under way, or has changed since the last frame.
-  private func isNew(_ column: WaveColumn) -> Bool {
-    if column.fans.isEmpty { return column.notes.contains { $0.event > event } }
-    if column.fans.contains(where: { $0.numbers.contains(where: departed.contains) }) { return false }
-    return column.isInFlight || column.fans.contains { $0.continues(after: event) }
-  }
-
-  private var spareWidth: Int { places.reduce(area.width) { $0 - $1.width } }
-
-  private func width(of column: WaveColumn, _ story: WaveStory, _ style: WaveStyle) -> Int {
-    let shape = ColumnShape(column, notes: story.traffic.notes, style)
-    let room = style.width + 1
-    let usual = room / WaveLayout.usualCount
-    // What the receiver will do is not known yet, and without a line of its own it needs room on the row.
-    let lacksSpareLine = style.nodesWithSpareLine.isEmpty && column.fans.first?.isReply == true && column.delay == nil
-    let widthForDeed = lacksSpareLine ? shape.fans[0].wiresWidth + "commits ".count : 0
-    return min(max(usual, shape.widthLegible, widthForDeed), room)
-  }
-
-  private mutating func append(_ column: WaveColumn, _ story: WaveStory, _ style: WaveStyle) {
-    let width = width(of: column, story, style)
-    places.append(Place(column: column, width: width))
-    if isAfterElection(places.count - 1) { places[places.count - 1].column?.delay = nil }
-    let room = style.width + 1
-    while places.reduce(0, { $0 + $1.width }) > room || places[0].column == nil {
-      departed.formUnion(places.removeFirst().fans.flatMap { $0.numbers })
-    }
-  }
-
-  private mutating func fillSpareRoom(with heartbeats: WaveColumn, _ style: WaveStyle) {
-    let needed = max((style.width + 1) / WaveLayout.usualCount, "heartbeat ".count)
-    guard position(of: heartbeats) == nil, needed <= spareWidth else { return }
-    places.append(Place(column: WaveColumn(fans: heartbeats.fans, rank: .aside), width: needed))
+extension ShownColumns.Place {
+  /// The messages that are drawn here. One that was blocked here can go on in a later column.
+  var numbers: [Int] {
+    fans.flatMap { $0.wires }.filter { $0.message.status != .waited }.map { $0.message.number } + (column?.notices ?? [])
   }
 }
 
@@ -145,12 +142,13 @@ extension WaveColumn {
     if delay != nil || rank == .essential { return true }
     // Beside a request's own delays, other replies would crowd those out.
     let isSideIssue = fan.isCopy || (fan.isReply && !fan.isElection && story.present.contains { $0.delay != nil })
-    return !isSideIssue && !(story.tellsOutcome && fan.isStopped)
+    let isLateBallot = fan.isReply && fan.isElection && story.view.leader == fan.first.to
+    return !isSideIssue && !isLateBallot && !fan.isCommitNotice && !(story.tellsOutcome && fan.isStopped)
   }
 }
 
 extension Fan {
-  fileprivate var numbers: [Int] { wires.map { $0.message.number } }
+  var numbers: [Int] { wires.map { $0.message.number } }
 
   /// Whether the two are replies of one kind to one node, about the same thing.
   fileprivate func answersLike(_ other: Fan) -> Bool {
@@ -158,10 +156,17 @@ extension Fan {
       && label.kind == other.label.kind
   }
 
-  /// Nil if no message is left. One that has ended without a trace, such as a heartbeat, is not drawn any more.
+  /// An arrow that has arrived or was blocked stays as it is. Nil if no message is left, as when heartbeats have ended without a trace.
   fileprivate func refreshed(from current: [Int: Wire]) -> Fan? {
     var fan = self
-    fan.wires = wires.compactMap { current[$0.message.number] ?? ($0.message.status.isPending ? nil : $0) }
+    fan.wires = wires.compactMap { old in
+      guard old.message.status.isPending else { return old }
+      let new = current[old.message.number]
+      guard old.message.status == .blocked, new?.message.status != .blocked else { return new }
+      var blocked = old
+      blocked.message.status = .waited
+      return blocked
+    }
     let links = fan.wires.filter { $0.message.status.isPending }.map { $0.message.link }
     for position in riders.indices where !links.contains(riders[position].link) { fan.riders[position].status = .received }
     return fan.wires.isEmpty ? nil : fan

@@ -38,6 +38,19 @@ struct Traffic {
     return !fan.contains { message in whole.contains { $0.link == message.link } }
   }
 
+  /// A rider has a copy of the wire that it travels beside.
+  var wiresByNumber: [Int: Fan.Wire] {
+    var wires: [Int: Fan.Wire] = [:]
+    for fan in fans {
+      for wire in fan.wires { wires[wire.message.number] = wire }
+      for rider in fan.riders {
+        wires[rider.number] = fan.wires.first { $0.message.link == rider.link }
+        wires[rider.number]?.message = rider
+      }
+    }
+    return wires
+  }
+
   func positions(where predicate: (Fan) -> Bool) -> [Int] { fans.indices.filter { predicate(fans[$0]) } }
 
   func position(endedIn event: Int) -> Int? { fans.lastIndex { $0.hasMessage(endedIn: event) } }
@@ -73,10 +86,15 @@ struct Traffic {
   }
 
   /// A fan of replies and the earlier ones that their receiver counts with them. A leader's ack is also its vote, and comes last.
-  func withFellowReplies(_ position: Int, sentAfter start: Int) -> [Int] {
+  ///
+  /// - Parameter haveOneFate: Whether to leave out the replies that have not come equally far.
+  func withFellowReplies(_ position: Int, sentAfter start: Int, haveOneFate: Bool) -> [Int] {
     let fan = fans[position]
     guard fan.kind == .fastVote || fan.kind == .appendResponse else { return [position] }
-    let fellows = positions { $0.first.sentIn >= start && $0.isCounted(with: fan) }
+    let fellows = positions { other in
+      let hasFittingFate = haveOneFate ? other.first.status == fan.first.status : !other.isStopped
+      return other.first.sentIn >= start && hasFittingFate && other.isCounted(with: fan)
+    }
     let isAmongVotes = fan.kind == .fastVote || (isLeadersAck(position) && fellows.contains { fans[$0].kind == .fastVote })
     var found = [position]
     for fellow in fellows.reversed() {

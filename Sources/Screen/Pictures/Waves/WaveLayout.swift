@@ -77,9 +77,12 @@ struct WaveLayout {
     let wanted = essentials + ends + ranked(present, .news)
     for position in wanted + past.suffix(2) { _ = add(position, isOptional: false) }
     for position in past.prefix(keepsBeginning ? 1 : 0) { _ = add(position, isOptional: true) }
-    let isWhole = past.reversed().allSatisfy { add($0, isOptional: shapes[$0].column.delay == nil) }
-    if isWhole { for position in ranked(present, .aside) { _ = add(position, isOptional: true) } }
-    return isNumbered ? chosen : chosen.filter { !isStrayReply($0, among: chosen) }
+    for position in past.reversed() {
+      guard add(position, isOptional: shapes[position].column.delay == nil) else { break }
+    }
+    if !isNumbered { chosen = chosen.filter { !isStrayReply($0, among: chosen) } }
+    for position in ranked(present, .aside) { _ = add(position, isOptional: true) }
+    return chosen
   }
 
   /// A reply that led to something else says nothing without its request.
@@ -107,7 +110,7 @@ struct WaveLayout {
 
   private func order(of position: Int) -> (Int, Int, Int) {
     let column = shapes[position].column
-    return (column.delay == nil ? 1 : 0, column.isInFlight ? 1 : 0, column.start)
+    return (column.isInFlight ? 1 : 0, column.delay == nil ? 1 : 0, column.start)
   }
 
   private func isElided(between earlier: Int, and later: Int) -> Bool {

@@ -36,8 +36,8 @@ struct WaveStory {
     } else {
       addCauses(of: anchors)
     }
-    addPresent()
     addNotes()
+    addPresent()
   }
 
   /// The delays of one request and nothing else, for a lane of a race.
@@ -47,7 +47,7 @@ struct WaveStory {
     look = ClusterLook(selectedNode: nil)
     subject = nil
     traffic = Traffic(look.waves(of: view, among: nodes))
-    addDelays(of: request)
+    if request.foreseenMessages.isEmpty { addDelays(of: request) } else { addForeseenDelays(of: request) }
   }
 
   /// Whether the chain's first column says more than its middle. On a page, it may belong to an earlier one.
@@ -146,10 +146,23 @@ struct WaveStory {
     if !(tellsCommit && look.restsOnSubject) { present.append(column) }
   }
 
+  /// Which messages a request waits for can change until it is answered. With hindsight, no column has to be replaced.
+  private mutating func addForeseenDelays(of request: RequestDelays) {
+    for (count, number) in request.foreseenMessages.enumerated() {
+      guard let position = traffic.fans.lastIndex(where: { fan in fan.contains { $0.number == number } }) else { continue }
+      var column = delayColumn(count + 1, of: request, around: position)
+      if let arrival = traffic.fans[position].messages.first(where: { $0.number == number })?.endedIn {
+        column.fans = column.fans.map { $0.withoutReplies(after: arrival) }
+      }
+      past.append(column)
+    }
+  }
+
   /// Adds the messages that the headline tells of, if the request did not wait for them.
   private mutating func addTold() {
     guard let position = traffic.positions(where: isTold).last, !used.contains(position), !look.hasText else { return }
-    past.append(WaveColumn(fans: take([position]), rank: .essential))
+    let column = WaveColumn(fans: take([position]), rank: .essential)
+    past.insert(column, at: past.firstIndex { $0.start >= column.end } ?? past.count)
   }
 
   /// If the leader's append let a proposer commit, the votes that came with it take that delay's column.
@@ -165,7 +178,8 @@ struct WaveStory {
   }
 
   private mutating func takeReplies(_ position: Int, sentAfter start: Int) -> Fan {
-    let positions = traffic.withFellowReplies(position, sentAfter: start).filter { $0 == position || !used.contains($0) }
+    let fellows = traffic.withFellowReplies(position, sentAfter: start, haveOneFate: request?.foreseenMessages.isEmpty != false)
+    let positions = fellows.filter { $0 == position || !used.contains($0) }
     used.formUnion(positions)
     return traffic.joining(positions)
   }
@@ -226,7 +240,7 @@ struct WaveStory {
     }
     let columns = WaveColumn.packing(notes)
     for column in isLone ? columns : columns.suffix(Self.noteColumnCountMax) {
-      let place = request == nil ? past.firstIndex { $0.fans.isEmpty ? $0.start > column.start : $0.start >= column.start } : nil
+      let place = past.firstIndex { $0.fans.isEmpty ? $0.start > column.start : $0.start >= column.start }
       past.insert(column, at: place ?? past.count)
     }
   }
@@ -239,7 +253,8 @@ struct WaveStory {
     for (position, fan) in traffic.fans.enumerated() where !used.contains(position) {
       guard columns.count < Self.presentCountMax || isMarked(fan), let rank = rank(ofPresent: fan, tallies) else { continue }
       if columns.contains(where: { $0.fans[0].failsLike(fan) }) && !isMarked(fan) { continue }
-      if look.hasText && rank != .selected && columns.contains(where: { $0.fans[0].isSame(as: fan) }) { continue }
+      let mayRepeat = rank == .selected || (look.traits.showsAsides && !look.hasText)
+      if !mayRepeat && columns.contains(where: { $0.fans[0].isSame(as: fan) }) { continue }
       used.insert(position)
       let isCountedCopy = fan.isCopy && fan.has(.inFlight) && rank == .news
       columns.add(WaveColumn(fans: [isCountedCopy ? takeReplies(position, sentAfter: 0) : fan], rank: rank))
@@ -258,18 +273,22 @@ struct WaveStory {
     let isAfterSubject = look.restsOnSubject && request.map { $0.commitEvent ?? 0 > look.stepStart } == true
     if isAfterSubject { return nil }
     if look.traits.showsAsides && fan.isAwaited(by: tallies) { return .news }
-    let isCommitNotice = fan.kind == .append && !fan.first.content.hasEntries && request?.isWaiting == false
+    let isCommitNotice = fan.isCommitNotice && request?.isWaiting == false
     if isUnderWay(fan) { return isOtherWay(fan) || isCommitNotice ? asideRank : .news }
     guard fan.isBookkeeping else { return asideRank }
     if look.traits.showsBookkeeping || look.selectedMessage != nil || !view.isComplete { return .aside }
-    guard fan.isHeartbeat else { return nil }
+    guard fan.isHeartbeat else { return asideRank }
     // Until the first value, heartbeats are all that there is to see.
     let isIdle = subject?.kind == .quiet && look.showsIdleHeartbeats
     if isIdle && !look.isPlaying { return .essential }
-    return isIdle || view.lastIndex <= 1 ? .aside : nil
+    return isIdle || view.lastIndex <= 1 ? .aside : asideRank
   }
 
-  private var asideRank: WaveColumn.Rank? { look.traits.showsAsides || look.selectedMessage != nil ? .aside : nil }
+  /// A paused picture has all that is in flight, if there is room. A film or a text would be disturbed by it.
+  private var asideRank: WaveColumn.Rank? {
+    let isOwnPause = !look.isPlaying && !look.hasText && !look.restsOnSubject
+    return isOwnPause || look.selectedMessage != nil ? .aside : nil
+  }
 
   /// Whether the fan serves the same request as the column that is under way.
   private func isOtherWay(_ fan: Fan) -> Bool {
@@ -278,14 +297,14 @@ struct WaveStory {
     return request.awaits(fan) && !fan.isAboutOtherValues(than: request.label)
   }
 
-  /// Whether the fan would have carried on a waiting request, or was stopped in this step.
+  /// Whether the fan would have carried on a waiting request, or was stopped in this step, and the story has not moved on since.
   private func isDeadEnd(_ fan: Fan) -> Bool {
-    guard isNews(fan) else { return false }
+    guard isNews(fan), !past.contains(where: { $0.start > fan.first.sentIn }) else { return false }
     // What still goes to the old leader is no part of an election.
     let tellsElection = subject?.tone == .election || (view.leader == nil && past.contains { $0.fans.first?.isElection == true })
     if tellsElection && !fan.isElection { return false }
     if fan.continues(after: look.stepStart) { return true }
-    guard let request, request.isWaiting, let last = past.last else { return false }
+    guard let request, request.isWaiting, let last = past.last(where: { !$0.fans.isEmpty }) else { return false }
     return last.fans.contains { $0.causes(fan) }
   }
 }

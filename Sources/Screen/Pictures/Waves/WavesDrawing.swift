@@ -25,8 +25,9 @@ struct WavesDrawing {
     self.notes = notes
   }
 
-  /// The messages in the network that no fan shows.
+  /// The messages in the network that no fan shows. While a run plays, their count would change too often to be read.
   var leftOut: [MessageView] {
+    if look.isPlaying { return [] }
     var skipped = look.hiddenMessages
     for slot in slots {
       for shape in slot.shape?.fans ?? [] {
@@ -57,6 +58,7 @@ struct WavesDrawing {
         canvas.write(style.text(of: note) + " ", at: Point(x: slot.x, y: y))
       }
       drawLabels(of: shape.fans, in: slot, on: &canvas)
+      drawRepeatCount(of: shape.column, in: slot, on: &canvas)
       separateLabel(at: slot.x, on: &canvas)
       for (position, fan) in shape.fans.enumerated() {
         drawings.append(FanDrawing(fan, rows, x: slot.x + position * slot.fanWidth, width: slot.fanWidth))
@@ -65,6 +67,7 @@ struct WavesDrawing {
     for drawing in drawings { drawing.draw(selectedMessage: look.selectedMessage, on: &canvas) }
     // From the right, so that a long word leaves the later ones their room.
     for drawing in drawings.reversed() { drawing.drawDeeds(upTo: span.upperBound, spareLines: style.nodesWithSpareLine, on: &canvas) }
+    for slot in slots where slot.shape?.column.followsGap == true { drawGap(at: slot.x - 1, on: &canvas) }
     guard let time else { return }
     for drawing in drawings { canvas.draw(drawing.tokens(areLabels: look.traits.labelsMessages), at: time) }
   }
@@ -82,6 +85,26 @@ struct WavesDrawing {
       if shape.fan.riders.contains(where: { $0.number == look.selectedMessage }) { canvas.buffer.select(place) }
       let message = shape.fan.riders.first ?? shape.fan.first
       if message.status.isPending { canvas.hit(place, .message(message.number)) }
+    }
+  }
+
+  /// Says after a column's label how often its messages have been sent.
+  private func drawRepeatCount(of column: WaveColumn, in slot: WaveLayout.Slot, on canvas: inout PictureCanvas) {
+    guard let repeatCount = column.repeatCounts.values.max() else { return }
+    let count = canvas.glyphs.show(StyledText("×\(repeatCount + 1)", .text, .bold))
+    for y in rows.header.maxY - (style.hasTwoLabelLines ? 2 : 1)..<rows.header.maxY {
+      let line = Rect(x: slot.x, y: y, width: slot.width - 1, height: 1)
+      let labelEnd = (0..<line.width).last { !canvas.isBlank(line.columns($0, count: 1)) } ?? 0
+      let start = labelEnd + 2
+      if start + count.columns <= line.width { return canvas.write(count, at: Point(x: line.x + start, y: y)) }
+    }
+  }
+
+  /// Marks where a column has left, on the rows that no word crosses.
+  private func drawGap(at x: Int, on canvas: inout PictureCanvas) {
+    for y in rows.lines {
+      let isVacant = !canvas.vacancy(from: Point(x: x, y: y), upTo: x + 1).isEmpty
+      if isVacant && !canvas.buffer[x - 1, y].character.isLetter { canvas.write(StyledText("⋮", .dim), at: Point(x: x, y: y)) }
     }
   }
 
@@ -143,7 +166,7 @@ struct WavesDrawing {
   private func position(of note: BoardNote) -> Int {
     let earlier = slots.prefix { slot in
       guard let column = slot.shape?.column else { return true }
-      return column.start < note.event && !column.fans.contains { $0.contains { $0.status == .blocked } }
+      return column.start < note.event && !column.fans.contains { $0.has(.blocked) || $0.has(.waited) }
     }
     let before = earlier.last { $0.shape != nil }
     return before.map { min($0.x + $0.width, span.upperBound) } ?? span.lowerBound

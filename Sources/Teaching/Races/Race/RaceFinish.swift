@@ -4,11 +4,33 @@ import Simulation
 
 /// How a race's latest request will end, so that a picture can keep one scale while it plays.
 package struct RaceFinish: Sendable {
+  /// The messages that a request will have waited for in one lane.
+  package struct Chain: Sendable {
+    /// The event in which the client made the request.
+    package let event: Int
+    package var messages: [MessageNumber] = []
+    /// The delays, counted from 1, that begin only when a timer fires.
+    package var delaysAfterTimer: [Int] = []
+
+    fileprivate init(_ path: DelayPath, after event: Int, in run: Run) {
+      self.event = event
+      for step in path.steps {
+        if step.message == nil {
+          delaysAfterTimer.append(messages.count + 1)
+        } else if case .deliver(let number)? = run.input(of: step.event) {
+          messages.append(number)
+        }
+      }
+    }
+  }
+
   package let request: RequestID
   /// The number of proposals in the race so far.
   package let proposalCount: Int
   /// The message delays of the slower lane.
   package private(set) var delayCount: Int = 0
+  /// For the fast lane and the classic one. Nil if the request is never answered there.
+  package private(set) var chains: [Chain?] = []
   /// The final progress in each mode.
   package let row: RaceRow
 
@@ -28,7 +50,9 @@ package struct RaceFinish: Sendable {
     self.row = row
     for (run, progress) in [(ahead.race.fast, row.fastProgress), (ahead.race.classic, row.classicProgress)] {
       let record = run.cluster.requestHistory.record(of: progress.attempt)
-      delayCount = max(delayCount, record?.answer?.path.count ?? 0)
+      let path = record?.answer?.path
+      delayCount = max(delayCount, path?.count ?? 0)
+      chains.append(path.map { Chain($0, after: record?.event ?? 0, in: run) })
     }
   }
 }

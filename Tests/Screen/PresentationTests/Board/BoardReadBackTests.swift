@@ -12,7 +12,7 @@ import Testing
   private static let statesPerRun = 10
   private static let seedsWithCrowdedNoteLine: [UInt64] = [66, 92019]
 
-  @Test("every drawn message exists, and every other one in the network is counted") func randomStates() throws {
+  @Test("every drawn message exists, and every other one in flight is counted") func randomStates() throws {
     var fates: Set<String> = []
     for seed in Array(Seeds.range(usual: 200, sample: 1)) + Sample.take(1, of: Self.seedsWithCrowdedNoteLine) {
       let nodeCount = 1 + Int(seed % 9)
@@ -44,7 +44,8 @@ import Testing
     let wire: BoardReader.Wire
     let item: InFlightMessage
 
-    var isPending: Bool { wire.fate != "arrived" && wire.fate != "lost" }
+    /// Whether the board must draw or count it.
+    var isPending: Bool { (wire.fate == "in flight" || wire.fate == "held") && !item.isHeartbeat }
   }
 
   /// Every message of the run, from the network and the events' facts.

@@ -22,28 +22,105 @@ import Testing
     return driver
   }
 
-  /// Plays for a time, and hands over the first frame and each one that follows an event.
-  private func film(_ driver: ScreenDriver, milliseconds: Int, _ check: (CellBuffer) throws -> Void) rethrows {
+  /// Plays for a time, and hands over the first frame and each one that follows an event, with its time.
+  private func film(_ driver: ScreenDriver, milliseconds: Int, _ check: (CellBuffer, Int) throws -> Void) rethrows {
     var cursor: Int?
-    for _ in 0..<milliseconds / Pace.frameMilliseconds {
-      if cursor != driver.application.run.cursor { try check(driver.application.frame(size: Self.size, glyphs: .unicode)) }
+    for time in stride(from: 0, to: milliseconds, by: Pace.frameMilliseconds) {
+      if cursor != driver.application.run.cursor { try check(driver.application.frame(size: Self.size, glyphs: .unicode), time) }
       cursor = driver.application.run.cursor
       guard driver.application.wakeAfterMilliseconds != nil else { return }
       _ = driver.application.elapse(milliseconds: Pace.frameMilliseconds)
     }
   }
 
+  /// Plays a story to its end, and heals a partition on the way.
+  private func watch(_ keys: String, in mode: String, seed: UInt64) throws -> (watcher: FilmWatcher, lastPicture: String) {
+    let driver = try opening(mode, seed: seed)
+    driver.type(keys + " ")
+    var watcher = FilmWatcher()
+    var picture = ""
+    let actMilliseconds = 28_000
+    for act in 0..<(keys.contains("partition") ? 2 : 1) {
+      if act == 1 {
+        watcher.expectAction()
+        driver.type("C")
+      }
+      try film(driver, milliseconds: actMilliseconds) { frame, time in
+        picture = frame.picture()
+        var errors = wordErrors(in: frame, driver.application.run.cluster)
+        errors += watcher.errors(in: frame, of: driver.application, at: act * actMilliseconds + time)
+        try #require(errors.isEmpty, "seed \(seed)\n\(picture)")
+      }
+    }
+    #expect(FilmWatcher.endingErrors(of: driver.application).isEmpty, "seed \(seed)\n\(picture)")
+    return (watcher, picture)
+  }
+
   /// Fifteen seeds in a row cover every story in every mode.
   @Test func freePlayAndPresenting() throws {
     for seed in Seeds.chosen(usual: 60, sample: [2, 6]) {
-      let driver = try opening(Self.modes[Int(seed % 3)], seed: seed)
-      driver.type((seed % 2 == 0 ? "v" : "") + Self.stories[Int(seed % 5)] + " ")
-      var widths: [Int: Int] = [:]
-      try film(driver, milliseconds: 24_000) { frame in
-        let errors = wordErrors(in: frame, driver.application.run.cluster) + columnErrors(in: frame, driver, &widths)
-        try #require(errors.isEmpty, "seed \(seed)\n\(frame.picture())")
-      }
-      #expect(!widths.isEmpty)
+      let keys = (seed % 2 == 0 ? "v" : "") + Self.stories[Int(seed % 5)]
+      let watcher = try watch(keys, in: Self.modes[Int(seed % 3)], seed: seed).watcher
+      #expect(!watcher.widths.isEmpty && watcher.banners.count > 1)
+    }
+  }
+
+  @Test func aCollisionEndsOnItsCauseAndBothCommits() throws {
+    let picture = try watch("v35P", in: "fast", seed: 1).lastPicture
+    #expect(picture.contains(/x +y +x/) && picture.matches(of: /commits/).count == 2, "\(picture)")
+  }
+
+  @Test func aPartitionTellsOneResendAndItsHealing() throws {
+    let banners = try watch("v" + Self.stories[4], in: "fast", seed: 1).watcher.banners
+    #expect(banners.count { $0.contains("again") } == 1, "\(banners)")
+    #expect(!banners.contains { $0.contains("are dropped") }, "\(banners)")
+    #expect(banners.contains("The network is healed."), "\(banners)")
+  }
+
+  @Test func resendsAreCountedInTheColumnOfTheProposal() throws {
+    let driver = try opening("fast", seed: 1)
+    driver.type("vp\n}K ")
+    var pictures: [String] = []
+    film(driver, milliseconds: 12_000) { frame, _ in pictures.append(frame.picture()) }
+    #expect(pictures.contains { $0.contains("propose ×3") })
+    #expect(pictures.allSatisfy { $0.matches(of: /propose\b/).count <= 3 && !$0.contains("again +vote") })
+  }
+
+  @Test(arguments: [
+    ("classic", "K:campaign 5 with 3 4\nKd1X:campaign 1 with 2 3\n"),
+    ("recommended", ":isolate 1\n:propose 1 a\n:propose 3 b\n}}:wait 4000\n"),
+    ("recommended", ":crash 4\n:transfer 4\n:propose 2 a\n}}:wait 3000\n"),
+  ])
+  func aPausedPictureIsInTheOrderOfTime(mode: String, keys: String) throws {
+    let driver = try opening(mode, seed: 1)
+    driver.type(keys)
+    let picture = driver.picture(120, 36)
+    let columns = try #require(driver.application.input.columns)
+    #expect(columns.places.count > 1 && FilmWatcher.orderErrors(in: columns).isEmpty, "\(picture)")
+  }
+
+  @Test(arguments: ["p\n}}}", "vP}}}}"]) func aPausedPictureHasWhatIsInFlight(keys: String) throws {
+    let driver = try opening("fast", seed: 1)
+    driver.type(keys)
+    let picture = driver.picture(200, 50)
+    let drawn = driver.application.input.columns?.places.flatMap(\.fans).flatMap(\.messages).map(\.number) ?? []
+    let inFlight = driver.application.run.messagesInFlight.map(\.number)
+    #expect(!inFlight.isEmpty && inFlight.allSatisfy(drawn.contains), "\(picture)")
+  }
+
+  @Test func aSlideRestsOnOnePicture() throws {
+    let drivers = try [0, 1].map { _ in try opening("fast", seed: 1) }
+    for driver in drivers {
+      driver.command("open fast-raft-in-ten-minutes")
+      driver.press(.escape)
+    }
+    drivers[1].application.isAnimationEnabled = false
+    for slide in 2...Sample.size(9, full: 23) {
+      for driver in drivers { driver.press(.pageDown) }
+      film(drivers[0], milliseconds: 60_000) { _, _ in }
+      drivers[1].wait(60_000)
+      let pictures = drivers.map { $0.picture(Self.size.width, Self.size.height) }
+      try #require(pictures[0] == pictures[1], "slide \(slide)\n\(pictures.joined())")
     }
   }
 
@@ -51,11 +128,11 @@ import Testing
     let driver = try opening("fast", seed: 1)
     driver.type("vp\n}}K ")
     var frames: [String] = []
-    film(driver, milliseconds: 24_000) { frames.append($0.picture()) }
+    film(driver, milliseconds: 24_000) { frame, _ in frames.append(frame.picture()) }
     let leader = try #require(driver.application.run.leaderID)
     let ending = frames.drop { !$0.contains("S\(leader) now leads term 2; ‘x’ is committed.") }
     #expect(ending.count > 10)
-    #expect(ending.allSatisfy { $0.contains("now leads term 2") && $0.contains("↑commits") })
+    #expect(ending.allSatisfy { $0.contains("now leads term 2") && $0.contains("commits") })
     #expect(!frames.contains { $0.contains("are dropped") })
   }
 
@@ -66,9 +143,11 @@ import Testing
     for slide in 2...Sample.size(9, full: 23) {
       _ = driver.application.frame(size: Self.size, glyphs: .unicode)
       driver.press(.pageDown)
-      var widths: [Int: Int] = [:]
-      try film(driver, milliseconds: 60_000) { frame in
-        let errors = wordErrors(in: frame, driver.application.run.cluster) + columnErrors(in: frame, driver, &widths)
+      var watcher = FilmWatcher()
+      try film(driver, milliseconds: 60_000) { frame, time in
+        // The slide comes to rest on its paused picture, which may have other columns.
+        if driver.application.session.playback.movement == nil { watcher.expectNewColumns() }
+        let errors = wordErrors(in: frame, driver.application.run.cluster) + watcher.errors(in: frame, of: driver.application, at: time)
         try #require(errors.isEmpty, "slide \(slide)\n\(frame.picture())")
       }
     }
@@ -102,6 +181,20 @@ import Testing
       #expect(rulers.count == 1, "seed \(seed)")
     }
     #expect(leadCount > 0)
+  }
+
+  @Test func aRaceRedrawsNoArrow() throws {
+    let driver = try opening("recommended", seed: 1)
+    driver.type("vF ")
+    var arrived: Set<[Int]> = []
+    for _ in 0..<100 where driver.application.wakeAfterMilliseconds != nil {
+      _ = driver.application.elapse(milliseconds: 100)
+      let frame = driver.application.frame(size: Self.size, glyphs: .unicode)
+      let isKept = arrived.allSatisfy { frame[$0[0], $0[1]].character == "▶" || frame[$0[0], $0[1]].style.attributes.contains(.reverse) }
+      try #require(isKept, "\(frame.picture())")
+      for y in 0..<Self.size.height { arrived.formUnion((0..<Self.size.width).filter { frame[$0, y].character == "▶" }.map { [$0, y] }) }
+    }
+    #expect(arrived.count > 10)
   }
 
   @Test func aMessageIsALabelForAnAudience() throws {
@@ -145,25 +238,6 @@ import Testing
     }
     for row in picture.split(separator: "\n") where row.contains("enough are in flight") {
       if row.prefix(while: { $0 != "┃" }).contains("·") { errors.append(String(row)) }
-    }
-    return errors
-  }
-
-  /// - Parameter widths: The width of the column in which each message was first drawn.
-  private func columnErrors(in frame: CellBuffer, _ driver: ScreenDriver, _ widths: inout [Int: Int]) -> [String] {
-    guard let columns = driver.application.input.columns, frame.picture().contains("log index") else { return [] }
-    let labelRow = (0..<frame.size.height).first { String(frame.row($0).map(\.character)).contains("log index") }! - 1
-    var errors: [String] = []
-    var x = columns.area.x
-    for place in columns.places {
-      defer { x += place.width }
-      guard place.column?.rank != .aside, let fan = place.fans.first else { continue }
-      if !frame[x, labelRow].character.isLetter { errors.append("no label at \(x)") }
-      for wire in fan.wires {
-        let first = widths[wire.message.number] ?? place.width
-        widths[wire.message.number] = first
-        if first != place.width { errors.append("the column at \(x) was \(first) wide") }
-      }
     }
     return errors
   }

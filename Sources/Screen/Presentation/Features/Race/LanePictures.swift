@@ -14,6 +14,8 @@ struct LanePictures {
   private let run: Run
   /// The event of the latest proposal, or the cursor if there is none.
   private let start: Int
+  /// Known only while the race plays.
+  private let chain: RaceFinish.Chain?
 
   /// The events before the proposal that may hold its rivals.
   private static let rivalEventCount: Int = 40
@@ -28,10 +30,11 @@ struct LanePictures {
     func title(of mode: ComparedMode) -> StyledText { StyledText(mode.name.asSentence, mode.role, .bold) }
     return [
       LanePictures(
-        title: title(of: race.fastMode), run: race.fast, start: latest?.fast.proposedByEvent ?? race.fast.cursor),
+        title: title(of: race.fastMode), run: race.fast, start: latest?.fast.proposedByEvent ?? race.fast.cursor,
+        chain: mode.finish?.chains[0]),
       LanePictures(
         title: title(of: .classic), run: race.classic,
-        start: latest?.classic.proposedByEvent ?? race.classic.cursor),
+        start: latest?.classic.proposedByEvent ?? race.classic.cursor, chain: mode.finish?.chains[1]),
     ]
   }
 
@@ -45,6 +48,10 @@ struct LanePictures {
     if isSentAgain { counts = ["sent again"] }
     var view = view(indexes: 1...1)
     view.requestDelays.removeAll { $0.position > position }
+    if let chain, let last = view.requestDelays.indices.last, view.requestDelays[last].event == chain.event {
+      view.requestDelays[last].foreseenMessages = chain.messages
+      view.requestDelays[last].delaysAfterTimer = chain.delaysAfterTimer
+    }
     let name = run.requestCount > 1 ? view.requestDelays.last.map { ": " + $0.label } : nil
     return RaceBoards.Lane(title: title + StyledText(name ?? ""), summaries: counts, view: view)
   }
