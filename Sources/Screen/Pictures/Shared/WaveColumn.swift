@@ -22,6 +22,8 @@ struct WaveColumn: Sendable {
   var isAfterTimer: Bool = false
   /// Whether a column on its left has made room for a newer one.
   var followsGap: Bool = false
+  /// False if making room for the reason of a refusal would move an arrow that has arrived.
+  var makesRoomForReasons: Bool = true
   /// How often each node has sent the column's messages again.
   var repeatCounts: [NodeID: Int] = [:]
   /// The numbers of the commit notices that share the column.

@@ -27,7 +27,11 @@ struct ColumnShape {
   /// - Parameter notes: Those of all waves, among which are the timers that sent a fan.
   init(_ column: WaveColumn, notes: [BoardNote], _ style: WaveStyle) {
     self.column = column
-    fans = column.fans.map { FanShape($0, openings: Self.openings(of: $0, in: column, notes), style) }
+    fans = column.fans.map { fan in
+      var shape = FanShape(fan, openings: Self.openings(of: fan, in: column, notes), style)
+      if !column.makesRoomForReasons { shape.reasonWidth = 0 }
+      return shape
+    }
     let notesWidth = column.notes.reduce(0) { max($0, style.text(of: $1).columns + 1) }
     let titleWidth = column.delay.map { WaveStyle.title(ofDelay: $0).columns + 1 } ?? 0
     var fansWidth = fans.first?.widthMin ?? 0

@@ -24,7 +24,7 @@ struct FanShape {
   /// The width that the deeds need.
   private var deedsWidth: Int = 0
   /// The width that a refusal's reason needs to the right of the trunk.
-  private(set) var reasonWidth: Int = 0
+  var reasonWidth: Int = 0
 
   init(_ fan: Fan, openings: [StyledText], _ style: WaveStyle) {
     self.fan = fan

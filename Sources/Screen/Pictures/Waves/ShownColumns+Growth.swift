@@ -43,6 +43,8 @@ extension ShownColumns {
     while places.last?.column?.rank == .aside { places.removeLast() }
     for position in places.indices {
       guard var column = places[position].column, !column.fans.isEmpty else { continue }
+      let hasReason = column.fans.contains { fan in fan.notes.contains { $0.kind == .refusal } }
+      if !hasReason && column.fans.contains(where: { $0.has(.received) }) { column.makesRoomForReasons = false }
       column.fans = column.fans.compactMap { $0.refreshed(from: wires) }
       // A commit notice may also have become the rider of an append.
       if let append = column.fans.first, append.kind == .append {

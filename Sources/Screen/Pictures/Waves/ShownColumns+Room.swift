@@ -20,11 +20,13 @@ extension ShownColumns {
   mutating func makeRoom(for story: WaveStory, width: Int) {
     var worths = places.dropLast().map { story.worth(of: $0.column) }
     if let last = worths.indices.last { worths[last] = max(worths[last], .cause) }
+    // A commit notice must not push out a proposal or an outcome.
+    if places.last?.fans.first?.isCommitNotice == true { worths.append(.recent) }
     while usedWidth > width, let least = worths.min(), let position = worths.firstIndex(of: least) {
       worths.remove(at: position)
       let place = places.remove(at: position)
       skipped.formUnion(place.numbers)
-      places[position].column?.followsGap = position > 0
+      if position < places.count { places[position].column?.followsGap = position > 0 }
     }
   }
 

@@ -37,6 +37,7 @@ import Testing
   private func watch(_ keys: String, in mode: String, seed: UInt64) throws -> (watcher: FilmWatcher, lastPicture: String) {
     let driver = try opening(mode, seed: seed)
     driver.type(keys + " ")
+    let start = driver.application.run.cursor
     var watcher = FilmWatcher()
     var picture = ""
     let actMilliseconds = 28_000
@@ -52,7 +53,7 @@ import Testing
         try #require(errors.isEmpty, "seed \(seed)\n\(picture)")
       }
     }
-    #expect(FilmWatcher.endingErrors(of: driver.application).isEmpty, "seed \(seed)\n\(picture)")
+    #expect(FilmWatcher.endingErrors(of: driver.application, playedFrom: start).isEmpty, "seed \(seed)\n\(picture)")
     return (watcher, picture)
   }
 
@@ -83,7 +84,7 @@ import Testing
     var pictures: [String] = []
     film(driver, milliseconds: 12_000) { frame, _ in pictures.append(frame.picture()) }
     #expect(pictures.contains { $0.contains("propose ×3") })
-    #expect(pictures.allSatisfy { $0.matches(of: /propose\b/).count <= 3 && !$0.contains("again +vote") })
+    #expect(pictures.allSatisfy { $0.matches(of: /\+vote/).count == 1 })
   }
 
   @Test(arguments: [

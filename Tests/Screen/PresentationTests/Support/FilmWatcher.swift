@@ -98,13 +98,19 @@ struct FilmWatcher {
     return errors
   }
 
-  /// What the board lacks of the last request to be committed. Empty if none was.
-  static func endingErrors(of screen: ClusterScreen) -> [String] {
-    let committed = screen.run.cluster.requestHistory.records.filter { $0.commit != nil }
-    guard let request = committed.max(by: { $0.commit!.event < $1.commit!.event }) else { return [] }
+  /// What the board lacks of the value that the last headline is about, or else of the last entry, such as a new leader's no-op.
+  ///
+  /// - Parameter start: The event at which the film began. A value that was committed by then is committed again with the no-op.
+  static func endingErrors(of screen: ClusterScreen, playedFrom start: Int) -> [String] {
+    let cluster = screen.run.cluster
+    let name = screen.context().headline?.lead.firstMatch(of: /‘(\w)’/).map { String($0.1) }
+    let request = cluster.requestHistory.records.last { $0.value.tag == name }
+    let lastCommit = cluster.commits[cluster.commits.lastIndex]?.event
+    // A lost value has no commit.
+    guard let commit = request == nil ? lastCommit : request?.commit?.event else { return [] }
     let messages = screen.input.columns?.places.flatMap(\.fans).flatMap(\.messages) ?? []
-    let hasProposal = messages.contains { $0.sentIn == request.event }
-    let hasCommit = messages.contains { $0.status == .received && $0.endedIn == request.commit?.event }
+    let hasProposal = request == nil || messages.contains { $0.sentIn == request?.event }
+    let hasCommit = messages.contains { $0.status == .received && $0.endedIn == (commit > start ? commit : lastCommit) }
     return (hasProposal ? [] : ["the proposal has left"]) + (hasCommit ? [] : ["the commit has left"])
   }
 }
