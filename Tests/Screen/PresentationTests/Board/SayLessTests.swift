@@ -1,3 +1,4 @@
+import ClusterView
 import Narration
 import Presentation
 import Runs
@@ -50,9 +51,8 @@ import Testing
     var run = try screen("seed=23 classic", "crash 1").application.run
     let start = run.cursor
     for node in 2...5 { _ = try run.perform(line: "campaign \(node)") }
-    let headline = try #require(run.news(since: start)).headline
-    #expect(!(headline.lead + headline.detail).contains("without"))
-    #expect(headline.lead.hasPrefix("The vote in term 2 is split."))
+    let split = try #require(run.news(since: start)?.items.first { $0.kind == .splitVote })
+    #expect(split.sentence == "The vote in term 2 is split." && split.reasons.isEmpty)
   }
 
   /// On each node's row, the first arrow must be that of the value that the node keeps.
