@@ -22,6 +22,10 @@ import Trials
     #expect(EtcdLoopTrial.problem(seed: 7_120_021, fastPath: true, eventCount: 1000) == nil)
   }
 
+  @Test("A node names the members of a snapshot that a newer one has overtaken") func overtakenSnapshot() {
+    #expect(EtcdLoopTrial.problem(seed: 22_004_248, fastPath: true, eventCount: 1000) == nil)
+  }
+
   /// Each search starts at a seed that is known to fail, to save time.
   @Test(
     "With the rules of 0.10, the trial finds each of their faults",

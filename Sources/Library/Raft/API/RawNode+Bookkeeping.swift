@@ -6,7 +6,9 @@ extension RawNode {
     if let change: LogIndex = awaitedChanges.indexes.first, change <= index {
       throw .membershipUnknown("\(ConfChangeRefusal.changeUnanswered(index: change))")
     }
-    guard index <= replica.log.lastHandedOut else { throw .membershipUnknown("no Ready has delivered index \(index) yet") }
+    // The log forgets a snapshot that is being written as soon as a newer one arrives.
+    let lastDelivered: LogIndex = max(replica.log.applying, books?.wrappedValue.memberships.newestIndex ?? 0)
+    guard index <= lastDelivered else { throw .membershipUnknown("no Ready has delivered index \(index) yet") }
     guard let members: ConfState = books?.wrappedValue.memberships.members(at: index) else {
       throw .membershipUnknown("index \(index) is older than the log, or than the index from which the node started")
     }

@@ -10,6 +10,9 @@ struct MembershipsByIndex: Sendable {
 
   init(_ members: ConfState, from index: LogIndex) { records = [Record(firstIndex: index, members: members)] }
 
+  /// The index from which the newest membership holds.
+  var newestIndex: LogIndex { records[records.count - 1].firstIndex }
+
   func members(at index: LogIndex) -> ConfState? { records.last { $0.firstIndex <= index }?.members }
 
   mutating func add(_ members: ConfState, from index: LogIndex) { records.append(Record(firstIndex: index, members: members)) }

@@ -70,4 +70,19 @@ import Testing
     #expect(try pond[3].node.membership(at: 5).learners == [4])
     #expect(throws: RaftError.self) { try pond[3].node.membership(at: 4) }
   }
+
+  @Test("A snapshot's membership stays known when a newer snapshot arrives during its write") func overtakenSnapshot() throws {
+    let storage = MemoryStorage(snapshot: Snapshot(confState: ConfState(voters: [1, 2]), index: 1, term: 1), hardState: HardState(term: 1))
+    var node = try RawNode(config: Config(id: 2), storage: storage)
+    func receiveSnapshot(at index: LogIndex, voters: [NodeID]) throws {
+      var message = Message(kind: .snapshot, to: 2, from: 1, term: 1, fastPath: node.replica.config.enableFastPath)
+      message.snapshot = Snapshot(confState: ConfState(voters: voters), index: index, term: 1)
+      try node.step(message)
+    }
+    try receiveSnapshot(at: 5, voters: [1, 2, 3])
+    #expect(node.ready().snapshot?.index == 5)
+    try receiveSnapshot(at: 9, voters: [1, 2, 4])
+    #expect(try node.membership(at: 5).voters == [1, 2, 3])
+    #expect(throws: RaftError.self) { try node.membership(at: 9) }
+  }
 }
