@@ -137,9 +137,15 @@ import Testing
     #expect(driver.picture(150, 45).contains(/9 ?▲ ?10 ?✓/), "\(driver.picture(150, 45))")
   }
 
+  /// For the cases that depend on an exact schedule, in which the proposer votes too.
+  private func driverWithFormerRules(_ words: String) throws -> ScreenDriver {
+    var settings = try ScenarioSettings.parse("cluster recommended " + words).forNewCluster()
+    settings.rules = .release11
+    return ScreenDriver(ClusterScreen(run: Start(clusterWithExactly: settings).run))
+  }
+
   @Test func aLifeOmitsTheAckOfARival() throws {
-    let settings = try ScenarioSettings.parse("cluster nodes=7 seed=41398 recommended rules=0.11")
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
+    let driver = try driverWithFormerRules("nodes=7 seed=41398")
     driver.type(":crash 7\n:contend 2 a 3 b 4 c\n}K:drop all from 1\n:follow b\n")
     #expect(driver.picture(150, 45).contains(/118 .*the ack from S1 is dropped/), "\(driver.picture(150, 45))")
   }

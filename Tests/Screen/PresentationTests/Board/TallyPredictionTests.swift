@@ -120,7 +120,7 @@ import Testing
   }
 
   @Test func aProposerThatIsCutOffFromItsLeaderPromisesNoCommit() throws {
-    let found = try sentences("recommended", "campaign 1; settle; isolate 1; propose 2 x; deliver all MsgFastProp")
+    let found = try sentences("recommended", "campaign 1; settle; isolate 1; propose 2 x; deliver all MsgFastProp; deliver 3>2")
     let own = found.filter { $0.hasPrefix("proposer S2") }
     #expect(!own.isEmpty && own.allSatisfy { $0.contains("but it needs the leader's append") }, "\(found)")
   }

@@ -52,7 +52,9 @@ struct StateEncodingTests {
     var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 tuned direct checkquorum lease-reads"))
     for line in ["campaign 1", "settle", "propose 2 x", "deliver 2>1", "deliver all 1>2", "read 1 k"] { try run.perform(line: line) }
     let append = try #require(run.cluster.network.messages.first { $0.message.release != nil }).message
-    return [try #require(run.cluster.running(1)?.replica.leadership), try #require(run.cluster.running(2)?.replica.direct), append]
+    let leadership = try #require(run.cluster.running(1)?.replica.leadership)
+    // A node stores runs of votes, and encodes their tallies.
+    return [leadership, leadership.fast.possibleEntries.tallies, try #require(run.cluster.running(2)?.replica.direct), append]
   }
 
   /// The states of a leader that has moved one loser and cannot move another yet, and of their proposer.
@@ -135,8 +137,6 @@ struct StateEncodingTests {
     for state in try directStates() + moveStates() { values.search(state) }
     for cluster in try intermediateStates() { values.search(cluster) }
     for cluster in randomStates { values.search(cluster) }
-    // A node stores runs of votes, and encodes their tallies.
-    for node in randomStates.flatMap(\.nodes) { values.search(node.raft?.replica.leadership?.fast.possibleEntries.tallies ?? []) }
     return values
   }
 

@@ -78,8 +78,8 @@ import Testing
   }
 
   @Test func aDroppedRejectionIsNotAVote() throws {
-    let steps = try life(of: "x", after: "24P}K:drop all\n", in: "seed=31044 recommended rules=0.11").steps.map(\.text)
-    #expect(steps.contains("the vote from S2 and S5 is dropped"), "\(steps)")
+    let steps = try life(of: "x", after: "24P}K:drop all\n", in: "seed=31044 recommended").steps.map(\.text)
+    #expect(steps.contains("the vote from S4 and S5 is dropped"), "\(steps)")
   }
 
   @Test(arguments: [(41, "the append to S2 is dropped"), (45, "the commit notice to S2 is dropped")])
