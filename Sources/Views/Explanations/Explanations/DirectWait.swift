@@ -95,9 +95,16 @@ package struct DirectWait {
 
   /// The proposal whose votes the node collects, unless the leader has put another value at the index.
   private var votedEntry: Entry? {
-    guard let value = proposer.direct.evidence.votes.tally(at: index)?.values.last else { return nil }
+    guard let value = proposer.direct.evidence.votes.tally(at: index)?.values.last ?? proposalWithoutVotes else { return nil }
     let chosen = leadersEntry ?? proposer.log.entry(at: index)
     return chosen == nil || chosen?.content == value.content ? value : nil
+  }
+
+  /// A proposer that stores no slot has no vote of its own, but is counting from the moment that it proposes.
+  private var proposalWithoutVotes: Entry? {
+    guard proposer.votesByOwnAcknowledgement, !proposer.direct.isSuspended else { return nil }
+    guard let entry: Entry = proposer.proposer.pending.first(where: { $0.entry.index == index })?.entry else { return nil }
+    return needsOtherVoters ? entry : nil
   }
 }
 

@@ -158,8 +158,7 @@ import Testing
   }
 
   @Test func aWaitThatIsShorterThanAnElectionIsNotTheCause() throws {
-    let driver = ScreenDriver(
-      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=42607 recommended rules=0.11")).run))
+    let driver = try driverWithFormerRules("seed=42607")
     driver.type(":partition 1 2 | 3 4 5\n:propose 2 x\n:propose 4 y\n}}:crash 1\n:restart 1\n:heal\n:drop all\n")
     driver.command("campaign 1 with 2 3")
     driver.press(.escape)
@@ -169,8 +168,7 @@ import Testing
   }
 
   @Test func aVoteThatARestartForgetsIsNotCalledLate() throws {
-    let driver = ScreenDriver(
-      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=43810 recommended rules=0.11")).run))
+    let driver = try driverWithFormerRules("seed=43810")
     driver.type(":crash 5\n:propose 3 y\n}K:crash 3\n:restart 3\n}}")
     #expect(driver.picture(150, 45).contains(/(too few votes|only 3) came before the acks/), "\(driver.picture(150, 45))")
   }
