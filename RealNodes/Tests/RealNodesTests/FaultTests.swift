@@ -61,7 +61,8 @@ import Testing
       // With appends blocked, only the fast track can commit, and only the leader learns of the commit.
       try await screen.type(":block \(first)>\(one) \(first)>\(other) MsgApp\r:propose \(one) x\r")
       // The resent appends soon push the commit out of the Messages pane, but the logs keep it.
-      try await screen.see(#"(?s)LEADER [^\n]* x( t\d)? ?✓.*index \d+ +x [^\n]*\n[^\n]*committed it fast"#)
+      try await screen.see(#"(?s)FAST.*LEADER [^\n]* x( t\d)? ?✓"#)
+      try await screen.see(#"(?s)(follower [^\n]*\( +x +\).*){2}"#)
       try await screen.type("K")
       let second = try await leader(besides: first)
       try await screen.type("R")
