@@ -30,10 +30,10 @@ struct TerminalControlTests {
     #expect(try terminal.exitStatus() == 0)
   }
 
-  /// Runs a program on a terminal of its own, and passes on all of its output but the queries.
+  /// Runs a program on a terminal of its own, and passes on all of its output but the queries. An empty read would end it.
   private let withoutQueries = #"""
     import os, pty, re, sys
-    def read(terminal): return re.sub(rb"\x1b\]11;\?\x1b\\|\x1b\[c", b"", os.read(terminal, 65536))
+    def read(terminal): return re.sub(rb"\x1b\]11;\?\x1b\\|\x1b\[c", b"\0", os.read(terminal, 65536))
     pty.spawn(["sh", "-c", 'stty rows 36 cols 120; exec "$@"', "sh"] + sys.argv[1:], read)
     """#
 
