@@ -117,8 +117,8 @@ extension RawNode {
 
   /// Moves the outgoing messages into `ready`. Messages that must wait for its storage write are placed last.
   private mutating func takeMessages(into ready: inout Ready, writesNewTerm: Bool) {
-    replica.queueRoom.count = replica.messages.count
-    replica.queueRoom.countAfterAppend = replica.messagesAfterAppend.count
+    replica.messageCountLast = replica.messages.count
+    replica.messageAfterAppendCountLast = replica.messagesAfterAppend.count
     if replica.config.rules.mergesMessages {
       let merger: MessageMerger = MessageMerger(
         sizeMax: replica.config.sizePerMessageMax, ignoresTerms: replica.broken.contains(.mergesAcrossTerms))
@@ -134,7 +134,6 @@ extension RawNode {
     }
     precondition(stepsOnAdvance.isEmpty, "two readies were taken without advance() between them")
     takeMessagesAfterAppend(into: &ready)
-    replica.queueRoom.keep(ready.messages)
     if ready.snapshot != nil {
       stepsOnAdvance.messages.append(appendResponse(snapshot: ready.snapshot))
     } else if hasUnstableState || writesNewTerm && awaitsDurableTerm {

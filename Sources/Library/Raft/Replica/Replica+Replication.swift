@@ -53,7 +53,7 @@ extension Replica {
       let release: DirectRelease? = leadership.direct.release(from: next, through: next - 1 + LogIndex(batch.entries.count))
       batch.release = release.map { MessageAttachments(release: $0) }
     }
-    send(append(of: &batch, to: tracker.progress.ids[position], offersMoves: leadership.moves.isOffered))
+    send(&batch, to: tracker.progress.ids[position], offersMoves: leadership.moves.isOffered)
     tracker.progress[at: position].sentEntries(batch.entries.count, bytes: batch.payloadBytes)
     tracker.progress[at: position].sentCommit(log.committed)
     tracker.progress[at: position].sentFast(log.fast)
@@ -61,13 +61,13 @@ extension Replica {
   }
 
   @inline(__always)
-  private mutating func append(of batch: inout AppendBatch, to peer: NodeID, offersMoves: Bool) -> Message {
+  private mutating func send(_ batch: inout AppendBatch, to peer: NodeID, offersMoves: Bool) {
     var message = Message(
       kind: .append, to: peer, logTerm: batch.previousTerm, index: batch.first - 1, entries: batch.entries, commit: log.committed,
       fastCommit: log.fast)
-    message.attachments = batch.release
+    if let release: MessageAttachments = batch.release { message = message.attaching(release) }
     message.allowsMoves = offersMoves
-    return message
+    send(consume message)
   }
 
   /// Sends a heartbeat to every peer. It identifies the newest pending read (``ReadOnlyRequests/context``).

@@ -12,10 +12,10 @@ extension Replica {
       let mayMerge: Bool = message.kind == .appendResponse && policies.mergesAcknowledgementsEarly
       if mayMerge && MessageMerger.absorb(acknowledgement: message, into: &messagesAfterAppend) { return }
       // A node on the fast track votes to two nodes, and acknowledges to two.
-      if messagesAfterAppend.capacity == 0 { messagesAfterAppend = queueRoom.queue(for: max(queueRoom.countAfterAppend, fastPath ? 4 : 1)) }
+      if messagesAfterAppend.capacity == 0 { messagesAfterAppend.reserveCapacity(max(messageAfterAppendCountLast, fastPath ? 4 : 1)) }
       messagesAfterAppend.append(message)
     } else {
-      if messages.capacity == 0 { messages = queueRoom.queue(for: max(queueRoom.count, tracker.progress.count)) }
+      if messages.capacity == 0 { messages.reserveCapacity(max(messageCountLast, tracker.progress.count)) }
       messages.append(message)
     }
   }

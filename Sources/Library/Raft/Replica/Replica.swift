@@ -49,7 +49,9 @@ package struct Replica: Sendable {
   var lastVoteTarget: LastVoteTarget?
   var messages: [Message] = []
   var messagesAfterAppend: [Message] = []
-  var queueRoom = QueueRoom()
+  /// The lengths that the two queues had at the last `Ready`. The next queues reserve as much.
+  var messageCountLast: Int = 0
+  var messageAfterAppendCountLast: Int = 0
   /// Read requests that this node received as leader before it had committed an entry in its term (etcd/raft's `pendingReadIndexMessages`).
   /// The requests are kept when the node steps down. If it is re-elected, it answers them after its first commit.
   package internal(set) var postponedReads: [Message] = []
