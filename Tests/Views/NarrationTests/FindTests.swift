@@ -123,7 +123,7 @@ import Testing
     for seed in Seeds.range(usual: 20, sample: 1) {
       let found = try find("violation", from: beforeAnyViolation(try newCluster("nodes=5 seed=\(seed) break=\(rule)")))
       let property = try #require(found.cluster.violations.first?.plainName)
-      #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), safety is violated: \(property).") == true)
+      #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), safety is violated (\(property)).") == true)
       try checkViolation(in: found, dependsOn: rule)
     }
   }

@@ -6,7 +6,8 @@ extension Expectation {
   package var clause: String {
     switch self {
     case .happened(let happening): happening.clause()
-    case .violation(let name): "\(name ?? "a safety property") is violated"
+    case .violation(nil): "a safety property is violated"
+    case .violation(let checker?): "safety is violated (\(Violation.plainName(ofChecker: checker)))"
     default: "“\(self)” holds"
     }
   }

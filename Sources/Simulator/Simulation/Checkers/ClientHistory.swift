@@ -55,8 +55,8 @@ package struct ClientHistory: Sendable {
     let found = answer.value.map { "‘\($0)’" } ?? "no value"
     let who = "\(nodeName(answer.request.node)) returns \(found) for a read of ‘\(read.key)’"
     let last = sameKey.filter { $0.action.isWrite && ($0.answered ?? .max) < read.invoked }.max { ($0.answered ?? 0) < ($1.answered ?? 0) }
-    guard let last, case .write(let value) = last.action else { return "\(who). That is not linearizable" }
-    return "\(who). That is not linearizable: the write of ‘\(value)’ had completed before the read began"
+    guard let last, case .write(let value) = last.action else { return "\(who), which no order of the operations explains" }
+    return "\(who), although the write of ‘\(value)’ had completed before the read began"
   }
 }
 

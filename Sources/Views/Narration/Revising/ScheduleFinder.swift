@@ -103,9 +103,6 @@ package struct ScheduleFinder: Reviser {
 
   /// Names the value and the node that the condition leaves open.
   private func news(in run: Run) -> String {
-    if case .violation(nil) = condition, let violation = run.record(of: run.cursor)?.violations.first {
-      return "safety is violated: " + violation.plainName
-    }
     var tracker = ConditionTracker(condition, in: start)
     return run.record(of: run.cursor).flatMap { tracker.news(of: $0, in: run) } ?? condition.clause
   }

@@ -24,7 +24,7 @@ import Testing
     driver.command("new break=M2")
     driver.command("find violation")
     driver.wait(1000)
-    #expect(driver.words().contains("safety is violated: a committed entry is lost"))
+    #expect(driver.words().contains("safety is violated (a committed entry is lost)"))
     #expect(run.cluster.violations.first?.event == run.cursor)
   }
 

@@ -12,5 +12,7 @@ extension Violation {
   ]
 
   /// What the screen calls it. Only scenarios and exported data use the name of its checker.
-  package var plainName: String { Self.plainNames[checker] ?? checker }
+  package var plainName: String { Self.plainName(ofChecker: checker) }
+
+  static func plainName(ofChecker checker: String) -> String { plainNames[checker] ?? checker }
 }
