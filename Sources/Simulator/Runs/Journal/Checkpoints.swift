@@ -36,14 +36,22 @@ struct Checkpoints: Sendable {
 
   /// Returns the latest checkpoint at or before `event`, searching the branch and then its ancestors.
   func nearest(to event: Int, on branch: Branch.ID, in journal: Journal) -> Cluster {
-    let line = journal.branches[branch]
-    let kept = byBranch[branch]?.last { $0.event <= event }
-    if branch == near.branch, let found = near.kept.last(where: { $0.event <= event }), found.event >= kept?.event ?? 0 {
-      return found.cluster
+    let regular = nearestRegular(to: event, on: branch, in: journal)
+    guard branch == near.branch, let extra = near.kept.last(where: { $0.event <= event }) else { return regular.cluster }
+    return extra.event >= regular.event ? extra.cluster : regular.cluster
+  }
+
+  private func nearestRegular(to event: Int, on branch: Branch.ID, in journal: Journal) -> Checkpoint {
+    var owner = journal.owner(of: event, on: branch)
+    var last = event
+    while true {
+      if let kept = byBranch[owner]?.last(where: { $0.event <= last }) { return kept }
+      guard let parent = journal.branches[owner].parent else {
+        preconditionFailure("a branch without a parent has a checkpoint at its start")
+      }
+      last = journal.branches[owner].forkEvent
+      owner = parent
     }
-    if let kept { return kept.cluster }
-    guard let parent = line.parent else { preconditionFailure("a branch without a parent has a checkpoint at its start") }
-    return nearest(to: min(event, line.forkEvent), on: parent, in: journal)
   }
 
   /// Saves the cluster as a checkpoint if its event number is a multiple of the branch's checkpoint spacing.
@@ -69,9 +77,10 @@ struct Checkpoints: Sendable {
   }
 
   /// Prepares for a seek to `target`. The extra checkpoints from the previous seek are discarded, unless the new seek stays on the same
-  /// branch and replays only a few events.
+  /// branch, among them or a few events after them.
   mutating func expect(_ target: Int, from event: Int, on branch: Branch.ID) {
-    if branch == near.branch && target - event <= 2 * Self.eventsApartNear { return }
+    let isNear = target >= near.kept.first?.event ?? 0 && target - event <= 2 * Self.eventsApartNear
+    if branch == near.branch && isNear { return }
     near = (branch, [])
   }
 

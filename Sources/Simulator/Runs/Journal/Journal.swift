@@ -10,82 +10,85 @@ import Simulation
 struct Journal: Hashable, Sendable {
   private(set) var branches: [Branch] = [Branch(id: 0, name: "main", parent: nil, forkEvent: 0)]
 
+  /// The events of a branch that one of its ancestors, or the branch itself, stores.
+  private struct Part {
+    let owner: Branch.ID
+    let lastEvent: Int
+  }
+
+  /// The parts that have the events from `first` to `last`, oldest first. A branch can have hundreds of ancestors.
+  private func parts(of branch: Branch.ID, from first: Int = 0, through last: Int = .max) -> [Part] {
+    var part = Part(owner: owner(of: last, on: branch), lastEvent: last)
+    var parts: [Part] = [part]
+    while first <= branches[part.owner].forkEvent, let parent = branches[part.owner].parent {
+      part = Part(owner: parent, lastEvent: branches[part.owner].forkEvent)
+      parts.append(part)
+    }
+    return parts.reversed()
+  }
+
   /// Returns the input of an event on a branch, looking in the branch's ancestors for events before its fork.
   func input(of event: Int, on branch: Branch.ID) -> Input? {
-    let position = event - branches[branch].forkEvent - 1
-    if position >= 0 {
-      let inputs = branches[branch].inputs
-      return position < inputs.count ? inputs[position] : nil
-    }
-    guard event > 0, let parent = branches[branch].parent else { return nil }
-    return input(of: event, on: parent)
+    let owner = owner(of: event, on: branch)
+    let position = event - branches[owner].forkEvent - 1
+    return position >= 0 && position < branches[owner].inputs.count ? branches[owner].inputs[position] : nil
   }
 
   /// Returns the branch that stores an event, which is `branch` itself or one of its ancestors.
   func owner(of event: Int, on branch: Branch.ID) -> Branch.ID {
-    let line = branches[branch]
-    guard event <= line.forkEvent, let parent = line.parent else { return branch }
-    return owner(of: event, on: parent)
+    var owner = branch
+    while event <= branches[owner].forkEvent, let parent = branches[owner].parent { owner = parent }
+    return owner
   }
 
-  /// Returns the timeline markers of a branch in order, including those inherited from its ancestors.
-  func milestones(of branch: Branch.ID) -> [Milestone] {
-    let line = branches[branch]
-    guard let parent = line.parent else { return line.ownMilestones }
-    return milestones(of: parent).prefix { $0.event <= line.forkEvent } + line.ownMilestones
-  }
-
-  /// Returns the milestones of a range of events, in time proportional to their number.
-  func milestones(of branch: Branch.ID, in events: ClosedRange<Int>, among list: (Branch) -> [Milestone]) -> [Milestone] {
-    let line = branches[branch]
-    let own = list(line)
-    let found = Array(own[own.position(ofFirstAfter: events.lowerBound - 1)..<own.position(ofFirstAfter: events.upperBound)])
-    guard let parent = line.parent, events.lowerBound <= line.forkEvent else { return found }
-    return milestones(of: parent, in: events.lowerBound...min(events.upperBound, line.forkEvent), among: list) + found
+  /// Returns the milestones of a range of events in order, without copying them.
+  func milestones(of branch: Branch.ID, in events: ClosedRange<Int>, among list: (Branch) -> [Milestone]) -> MilestoneSlices {
+    let slices = parts(of: branch, from: events.lowerBound, through: events.upperBound).map { part in
+      let own = list(branches[part.owner])
+      return own[own.position(ofFirstAfter: events.lowerBound - 1)..<own.position(ofFirstAfter: part.lastEvent)]
+    }
+    return slices.joined()
   }
 
   /// Returns the last of the most important milestones in each range of events. The ranges must be in order, without gaps.
   ///
   /// - Parameter importances: The importance of each kind, by its raw value.
-  func topMilestones(of branch: Branch.ID, in ranges: [ClosedRange<Int>], importances: [Int], through end: Int = .max) -> [MilestoneMark?] {
-    let line = branches[branch]
-    let inherited = line.parent.map { topMilestones(of: $0, in: ranges, importances: importances, through: min(end, line.forkEvent)) }
-    var tops = inherited ?? Array(repeating: nil, count: ranges.count)
-    let marks = line.ownMarks
-    var position = line.ownMilestones.position(ofFirstAfter: (ranges.first?.lowerBound ?? 0) - 1)
-    for place in ranges.indices {
-      let last = min(ranges[place].upperBound, end)
-      var topImportance = tops[place].map { importances[Int($0.rawKind)] } ?? .min
-      var topPosition = -1
-      while position < marks.count && marks[position].event <= last {
-        let importance = importances[Int(marks[position].rawKind)]
-        if importance >= topImportance { topPosition = position }
-        topImportance = max(topImportance, importance)
-        position += 1
+  func topMilestones(of branch: Branch.ID, in ranges: [ClosedRange<Int>], importances: [Int]) -> [MilestoneMark?] {
+    var tops: [MilestoneMark?] = Array(repeating: nil, count: ranges.count)
+    guard let first = ranges.first?.lowerBound, let last = ranges.last?.upperBound else { return tops }
+    var place = 0
+    var topImportance = Int.min
+    for part in parts(of: branch, from: first, through: last) {
+      let start = branches[part.owner].ownMilestones.position(ofFirstAfter: first - 1)
+      let end = branches[part.owner].ownMilestones.position(ofFirstAfter: part.lastEvent)
+      for mark in branches[part.owner].ownMarks[start..<end] {
+        while mark.event > ranges[place].upperBound {
+          place += 1
+          topImportance = .min
+        }
+        let importance = importances[Int(mark.rawKind)]
+        guard importance >= topImportance else { continue }
+        topImportance = importance
+        tops[place] = mark
       }
-      if topPosition >= 0 { tops[place] = marks[topPosition] }
     }
     return tops
   }
 
   func timings(on branch: Branch.ID) -> [EventTiming] {
-    let line = branches[branch]
-    guard let parent = line.parent else { return Array(line.ownTimings) }
-    return Array(timings(on: parent).prefix(line.forkEvent)) + Array(line.ownTimings)
+    parts(of: branch).flatMap { branches[$0.owner].ownTimings.prefix($0.lastEvent - branches[$0.owner].forkEvent) }
   }
 
   func actions(on branch: Branch.ID) -> [RunAction] {
-    let line = branches[branch]
-    guard let parent = line.parent else { return line.ownActions }
-    return actions(on: parent).prefix { $0.event <= line.forkEvent } + line.ownActions
+    parts(of: branch).flatMap { part in branches[part.owner].ownActions.prefix { $0.event <= part.lastEvent } }
   }
 
   func occurrences(on branch: Branch.ID, after event: Int) -> [Occurrence] {
-    let line = branches[branch]
-    let first = line.ownOccurrences.lastIndex { $0.event <= event }.map { $0 + 1 } ?? 0
-    let own = Array(line.ownOccurrences[first...])
-    guard let parent = line.parent, event < line.forkEvent else { return own }
-    return occurrences(on: parent, after: event).prefix { $0.event <= line.forkEvent } + own
+    parts(of: branch, from: event + 1).flatMap { part in
+      let own = branches[part.owner].ownOccurrences
+      let first = own.lastIndex { $0.event <= event }.map { $0 + 1 } ?? 0
+      return own[first...].prefix { $0.event <= part.lastEvent }
+    }
   }
 
   /// Applies an input to the state at the end of a branch, and notes what would otherwise take a replay to find out.
@@ -142,6 +145,8 @@ extension Input {
   fileprivate var isRecordedStep: Bool { if case .recorded = self { true } else { false } }
 }
 
+package typealias MilestoneSlices = FlattenSequence<[ArraySlice<Milestone>]>
+
 extension [Milestone] {
   /// The position of the first milestone after an event, or the count if there is none.
   package func position(ofFirstAfter event: Int) -> Int {
@@ -152,13 +157,5 @@ extension [Milestone] {
       if self[middle].event <= event { low = middle + 1 } else { high = middle }
     }
     return low
-  }
-
-  /// Whether an action follows the one at this position at once. Actions in a row count as one, and the keys stop after the last.
-  func isContinued(at position: Int) -> Bool {
-    let event = self[position].event
-    let next = self.position(ofFirstAfter: event)
-    guard next < count, self[next].event == event + 1, self[next].kind.isAction else { return false }
-    return self[self.position(ofFirstAfter: event - 1)..<next].contains { $0.kind.isAction }
   }
 }

@@ -77,12 +77,17 @@ package struct Run: Sendable {
   }
 
   /// The events of the current branch that are marked on the timeline, in order.
-  package var milestones: [Milestone] { journal.milestones(of: branch) }
+  package var milestones: [Milestone] { milestones(in: 0...eventCount) }
 
-  package func milestones(in events: ClosedRange<Int>) -> [Milestone] { journal.milestones(of: branch, in: events) { $0.ownMilestones } }
+  package func milestones(in events: ClosedRange<Int>) -> [Milestone] { Array(milestoneSlices(in: events)) }
+
+  /// For a search that stops early.
+  package func milestoneSlices(in events: ClosedRange<Int>) -> MilestoneSlices {
+    journal.milestones(of: branch, in: events) { $0.ownMilestones }
+  }
 
   package func faultsAndRepairs(in events: ClosedRange<Int>) -> [Milestone] {
-    journal.milestones(of: branch, in: events) { $0.ownFaultsAndRepairs }
+    Array(journal.milestones(of: branch, in: events) { $0.ownFaultsAndRepairs })
   }
 
   /// The last of the most important milestones in each range of events that has any.
@@ -299,13 +304,19 @@ extension Run {
   }
 
   package func nextMilestone(after event: Int) -> Int? {
-    let all = milestones
-    return (all.position(ofFirstAfter: event)..<all.count).first { !all.isContinued(at: $0) }.map { all[$0].event }
+    guard event < eventCount else { return nil }
+    return milestoneSlices(in: event + 1...eventCount).first { !isContinuedAction($0.event) }?.event
   }
 
   package func previousMilestone(before event: Int) -> Int? {
-    let all = milestones
-    return (0..<all.position(ofFirstAfter: event - 1)).last { !all.isContinued(at: $0) }.map { all[$0].event }
+    guard event > 0 else { return nil }
+    return milestoneSlices(in: 0...event - 1).last { !isContinuedAction($0.event) }?.event
+  }
+
+  /// Whether the event is an action that another follows at once. Actions in a row count as one, and the keys stop after the last.
+  private func isContinuedAction(_ event: Int) -> Bool {
+    let isFollowed = milestones(in: event + 1...event + 1).first?.kind.isAction == true
+    return isFollowed && milestones(in: event...event).contains { $0.kind.isAction }
   }
 
   package func input(of event: Int) -> Input? { journal.input(of: event, on: branch) }

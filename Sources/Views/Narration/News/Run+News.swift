@@ -17,7 +17,7 @@ extension Run {
   }
 
   /// The event of the latest request, fault or command up to the cursor.
-  package var lastAction: Int? { milestones.last { $0.event <= cursor && $0.kind.isAction }?.event }
+  package var lastAction: Int? { milestoneSlices(in: 0...cursor).last { $0.kind.isAction }?.event }
 
   /// The news of the event at the cursor alone.
   package var latestNews: News? { news(since: cursor - 1) }

@@ -407,7 +407,7 @@ extension RepeatableRace {
 
 extension Run {
   /// Whether a node was crashed or a link was cut at or before the cursor.
-  fileprivate var hasFaults: Bool { milestones.contains { $0.kind == .fault && $0.event <= cursor } }
+  fileprivate var hasFaults: Bool { milestoneSlices(in: 0...cursor).contains { $0.kind == .fault } }
 }
 
 extension Input {

@@ -18,8 +18,9 @@ struct PlaceKeeper: Sendable {
     private let watched: Expectation?
 
     init(_ run: Run) {
-      eventCounts = run.branches.dropFirst(run.isLive ? 1 : 0).map { $0.eventCount }
-      names = run.branches.map { $0.name }
+      let branches = run.branches
+      eventCounts = branches.indices.dropFirst(run.isLive ? 1 : 0).map { branches[$0].eventCount }
+      names = branches.indices.map { branches[$0].name }
       captions = run.captions
       watched = run.watched
     }

@@ -20,7 +20,9 @@ struct StoredWork: Sendable {
   /// Whether the run has nothing else. The main branch of a live cluster is not the user's work.
   func holds(_ run: Run) -> Bool {
     guard !eventCounts.isEmpty, captions == run.captions else { return false }
-    return run.branches.dropFirst(run.isLive ? 1 : 0).allSatisfy { $0.eventCount <= max(eventCounts[$0.id] ?? 0, $0.forkEvent) }
+    // New work is usually on the newest branch.
+    let newestFirst = run.branches.dropFirst(run.isLive ? 1 : 0).reversed()
+    return newestFirst.allSatisfy { $0.eventCount <= max(eventCounts[$0.id] ?? 0, $0.forkEvent) }
   }
 
   /// Adds what a saved file holds, which is the current branch.
