@@ -22,6 +22,12 @@ package struct BackgroundRace: Sendable {
   /// A copy that runs on until both clusters are idle.
   @Boxed private var ending: Race?
   private var rows: [RaceRow] = []
+  /// How many of the first rows no later action can change.
+  private var finalRowCount: Int = 0
+  /// Comparing thousands of rows takes too long for every frame.
+  private var lastComparison: (rowCount: Int, text: Comparison?)?
+
+  package typealias Comparison = (sentence: String, table: [[String]])
 
   package init() {}
 
@@ -53,8 +59,12 @@ package struct BackgroundRace: Sendable {
   package mutating func finishIfShort(_ run: Run) {
     // The count up to the cursor is at hand, and usually settles it.
     if isComplete || run.cluster.requests.count > Self.instantRequestCountMax { return }
-    let requestCount = run.milestones.count { $0.kind == .request }
-    if requestCount <= Self.instantRequestCountMax { finish(run) }
+    var requestCount: Int = 0
+    for milestone in run.milestoneSlices(in: 0...run.eventCount) where milestone.kind == .request {
+      requestCount += 1
+      if requestCount > Self.instantRequestCountMax { return }
+    }
+    finish(run)
   }
 
   private mutating func queueActions(of run: Run) {
@@ -99,7 +109,16 @@ package struct BackgroundRace: Sendable {
       return
     }
     current.settleHiddenLanes()
-    rows = current.rows
+    updateRows(from: current)
+  }
+
+  private mutating func updateRows(from ending: Race) {
+    rows.removeLast(rows.count - finalRowCount)
+    let answered = race?.rows(afterOriginalEvent: rows.last?.originalEvent ?? 0).prefix { $0.isAnsweredInEveryMode }
+    rows += answered ?? []
+    finalRowCount = rows.count
+    rows += ending.rows(afterOriginalEvent: rows.last?.originalEvent ?? 0)
+    lastComparison = nil
   }
 }
 
@@ -107,12 +126,21 @@ package struct BackgroundRace: Sendable {
 
 extension BackgroundRace {
   /// The comparison of the requests up to the cursor, or the progress toward it.
-  package func comparison(for run: Run) -> (sentence: String, table: [[String]])? {
+  package func comparison(for run: Run) -> Comparison? {
     guard isComplete else {
       let madeCount = race?.proposalCount ?? 0
       let writeCount = max(madeCount + queue.count { $0.isProposal }, run.cluster.requests.count)
       return (WaitComparison.progress(madeCount, of: writeCount) + ".", [])
     }
-    return WaitComparison(rows.filter { $0.originalEvent ?? 0 <= run.cursor }).map { ($0.summary, $0.table) }
+    let rowCount = rowCount(upTo: run.cursor)
+    if let lastComparison, lastComparison.rowCount == rowCount { return lastComparison.text }
+    return WaitComparison(Array(rows.prefix(rowCount))).map { ($0.summary, $0.table) }
   }
+
+  /// Keeps the comparison at the cursor for the frames that follow.
+  package mutating func keepComparison(for run: Run) {
+    if isComplete { lastComparison = (rowCount(upTo: run.cursor), comparison(for: run)) }
+  }
+
+  private func rowCount(upTo event: Int) -> Int { rows.lastIndex { $0.originalEvent ?? 0 <= event }.map { $0 + 1 } ?? 0 }
 }

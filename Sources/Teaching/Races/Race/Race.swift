@@ -238,12 +238,19 @@ extension Race {
 
 extension Race {
   /// The proposals, oldest first, with their results in both clusters.
-  package var rows: [RaceRow] {
-    let others = Dictionary(keepingFirst: classicLane.submissions.map { ($0.action, $0) })
-    let hiddenSubmissions = hiddenLanes.map { Dictionary(keepingFirst: $0.lane.submissions.map { ($0.action, $0) }) }
+  package var rows: [RaceRow] { rows(afterOriginalEvent: 0) }
+
+  /// The rows without those of the proposals that the original run made up to an event.
+  func rows(afterOriginalEvent event: Int) -> [RaceRow] {
+    func submissions(of lane: RaceLane) -> ArraySlice<RaceLane.Submission> {
+      let lastLeftOut = lane.submissions.lastIndex { $0.originalEvent ?? .max <= event }
+      return lane.submissions.dropFirst(lastLeftOut.map { $0 + 1 } ?? 0)
+    }
+    let others = Dictionary(keepingFirst: submissions(of: classicLane).map { ($0.action, $0) })
+    let hiddenSubmissions = hiddenLanes.map { Dictionary(keepingFirst: submissions(of: $0.lane).map { ($0.action, $0) }) }
     let jitter = fast.settings.jitterMicroseconds
     let precision = RacePrecision(fast.settings)
-    return fastLane.submissions.compactMap { submission -> RaceRow? in
+    return submissions(of: fastLane).compactMap { submission -> RaceRow? in
       guard let other = others[submission.action] else { return nil }
       let first: ProposalMeter.Proposal = fastLane.firstAttempt(of: submission)
       let fastResult = fastLane.result(of: submission)

@@ -10,8 +10,9 @@ package struct RaceRow: Hashable, Sendable {
   package var tag: String
   /// The simulated time at which the value was proposed, in microseconds.
   package var proposedAt: UInt64
-  package var fast: ProposalResult
-  package var classic: ProposalResult
+  // The results are boxed, because a comparison copies thousands of rows.
+  @Boxed package var fast: ProposalResult
+  @Boxed package var classic: ProposalResult
   package var fastProgress: RaceProgress
   package var classicProgress: RaceProgress
   /// The mode of the lane that has the fast track.

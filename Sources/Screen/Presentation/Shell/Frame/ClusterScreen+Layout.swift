@@ -71,6 +71,7 @@ extension ClusterScreen {
     cache.showsSummary = plan.shownPanes.contains(.results) && panes.contents.results.showsSummary
     guard cache.showsSummary, let run = context.source.run else { return }
     if isExported { cache.backgroundRace.finish(run) } else { cache.backgroundRace.finishIfShort(run) }
+    cache.backgroundRace.keepComparison(for: run)
     context.backgroundRace = cache.backgroundRace
   }
 
