@@ -18,7 +18,10 @@ extension Cluster {
         forecasts.append(forecast)
       }
     }
-    for (place, forecast) in zip(places, CountForecast.rehearsed(forecasts, in: self) ?? []) {
+    // A tally names the voters that it waits for only beside some that it will not get.
+    let isHindered = places.contains { tallies[$0.tally].has(.unreachable) || tallies[$0.tally].has(.refused) }
+    let rehearsed = CountForecast.rehearsed(forecasts, in: self, findsLateSupporters: isHindered) ?? []
+    for (place, forecast) in zip(places, rehearsed) {
       var outlook = VoteTally.Outlook()
       outlook.isReached = forecast.isReached
       outlook.isReachedInFlight = forecast.isReachedInFlight

@@ -8,8 +8,12 @@ extension RequestHistory {
 
   /// The places of the requests whose delays are counted while they wait, oldest first.
   private var followedPlaces: [Int] {
-    let places = Array(open.indices.reversed().lazy.filter { !open[$0].isLost }.prefix(Self.followedRequestCountMax + 1))
-    return places.count > Self.followedRequestCountMax ? [places[0]] : places.reversed()
+    var newestFirst: [Int] = []
+    for place in open.indices.reversed() where !open[place].isLost {
+      if newestFirst.count == Self.followedRequestCountMax { return [newestFirst[0]] }
+      newestFirst.append(place)
+    }
+    return newestFirst.reversed()
   }
 
   /// What the client of a request has waited for, until its answer or until now. Empty for a lost request.

@@ -326,6 +326,13 @@ extension Cluster {
     swap(&requestHistory, &history)
   }
 
+  /// A copy that runs the same way, and faster, because it does not follow the requests that have been made.
+  package var withoutRequestHistory: Cluster {
+    var copy = self
+    copy.requestHistory = .placeholder
+    return copy
+  }
+
   private mutating func numberMessages(sentIn record: EventRecord, _ history: RequestHistory) {
     for sending in record.context.sent {
       guard let position = network.position(ofNew: sending.number, on: sending.link) else { continue }

@@ -16,8 +16,6 @@ package struct CountForecast: Sendable {
     case direct(LogIndex, CommitTrack)
   }
 
-  /// With more messages and writes waiting, a rehearsal for every frame would hold up the screen.
-  private static let waitingCountMax: Int = 100
   private static let eventCountMax: Int = 400
 
   private let subject: Subject
@@ -27,7 +25,7 @@ package struct CountForecast: Sendable {
   package private(set) var isReached: Bool = false
   /// Whether a message that is in flight now takes it there.
   package private(set) var isReachedInFlight: Bool = false
-  /// The voters whose support arrives, even if it is too late.
+  /// The voters whose support arrives.
   package private(set) var supporters: [NodeID] = []
   /// Whether the leader puts a value at the index.
   package private(set) var hasChoice: Bool = false
@@ -44,22 +42,26 @@ package struct CountForecast: Sendable {
   }
 
   /// Plays one copy for all of the forecasts, for up to an election timeout. Returns nil if the cluster cannot be played.
-  package static func rehearsed(_ open: [CountForecast], in cluster: Cluster) -> [CountForecast]? {
-    guard !open.isEmpty, !cluster.settings.isRecorded, cluster.waitingCount <= waitingCountMax else { return nil }
+  ///
+  /// - Parameter findsLateSupporters: Whether to play on after every count has ended.
+  package static func rehearsed(_ open: [CountForecast], in cluster: Cluster, findsLateSupporters: Bool) -> [CountForecast]? {
+    guard !open.isEmpty, cluster.canBeRehearsedInAFrame else { return nil }
     var forecasts = open
-    var rehearsal = Rehearsal(cluster)
+    var rehearsal = Rehearsal(cluster.withoutRequestHistory)
     var ticksLeft = cluster.settings.electionTicks
     // A write only completes what the delivery before it began.
     var followsOldMessage = true
     for _ in 0..<eventCountMax {
       let input = rehearsal.state.nextDueInput
       if input == .tick(nil) { ticksLeft -= 1 }
-      let hasEnded = forecasts.allSatisfy { $0.isOver } && !rehearsal.state.hasMovingMessages
+      let hasEnded = forecasts.allSatisfy { $0.isOver } && !(findsLateSupporters && rehearsal.state.hasMovingMessages)
       if hasEnded || ticksLeft < 0 { break }
       if case .deliver(let number) = input { followsOldMessage = number <= cluster.network.sentCount }
       if case .tick = input { followsOldMessage = false }
       let record = rehearsal.apply(input)
-      for position in forecasts.indices { forecasts[position].note(record, in: rehearsal.state, isInFlight: followsOldMessage) }
+      for position in forecasts.indices where findsLateSupporters || !forecasts[position].isOver {
+        forecasts[position].note(record, in: rehearsal.state, isInFlight: followsOldMessage)
+      }
     }
     return forecasts
   }
@@ -122,4 +124,11 @@ package struct CountForecast: Sendable {
     case .direct(_, .fast): return vote != nil || (isAck && message.from == node.leader)
     }
   }
+}
+
+extension Cluster {
+  /// With more messages and writes waiting, a rehearsal for every frame would hold up the screen.
+  private static let rehearsedWaitingCountMax: Int = 100
+
+  var canBeRehearsedInAFrame: Bool { !settings.isRecorded && waitingCount <= Self.rehearsedWaitingCountMax }
 }

@@ -4,9 +4,6 @@ import Simulation
 
 /// Finds the status of requests. ``WaitFinder`` suggests a cause from the present state, and a ``FaultExperiment`` tries it.
 package struct StatusFinder {
-  /// With more messages and writes waiting, a rehearsal would hold up the screen.
-  private static let waitingCountMax: Int = 500
-
   let cluster: Cluster
   /// All requests share its futures.
   var experiment: FaultExperiment
@@ -16,7 +13,7 @@ package struct StatusFinder {
     experiment = FaultExperiment(cluster)
   }
 
-  var canRehearse: Bool { !cluster.settings.isRecorded && cluster.waitingCount <= Self.waitingCountMax }
+  var canRehearse: Bool { cluster.canBeRehearsedInAFrame }
 
   package mutating func status(ofRequestAt position: Int) -> RequestStatus {
     let record = cluster.requestHistory.records[position]
