@@ -31,15 +31,15 @@ struct BoardLegend {
 
   /// A page explains only the states that it has.
   private static func states(in logs: LogsDrawing, _ glyphs: GlyphSet) -> [StyledText] {
-    func explains(_ isInState: (LogCell) -> Bool) -> Bool {
-      !logs.look.hasText || logs.view.nodes.contains { $0.cells.contains { $0.hasEntry && isInState($0) } }
-    }
+    func has(_ isInState: (LogCell) -> Bool) -> Bool { logs.view.nodes.contains { $0.cells.contains { $0.hasEntry && isInState($0) } } }
+    func explains(_ isInState: (LogCell) -> Bool) -> Bool { !logs.look.hasText || has(isInState) }
     let isClassic = logs.view.fastTrack == .unsupported
     var states: [StyledText] = []
     if !isClassic && explains({ $0.isSelfApproved }) { states.append(entry("(", "self-approved", ")", .selfApproved)) }
     if !logs.frame.entries.isTermOnly && explains({ !$0.isSelfApproved && $0.state != .committed }) {
       states.append(entry("[", isClassic ? "uncommitted" : "leader-approved", "]", .leaderApproved))
     }
+    if has({ !$0.isDurable }) { states.append(entry("{", "not on disk", "", .text)) }
     if explains({ $0.state == .committed }) { states.append(entry(glyphs.tick, " committed", "", .committedFast)) }
     return states
   }

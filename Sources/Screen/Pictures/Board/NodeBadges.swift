@@ -29,11 +29,10 @@ struct NodeBadges {
   private static let readWidthMax: Int = 10
   private static let siteWidths: [Int] = [24, 16, 10]
 
-  /// A timer matters while idle time passes, and when it is all that a node without a leader waits for.
+  /// A timer matters when it is all that a node without a leader waits for.
   private func showsTimer(of node: NodeView) -> Bool {
     guard look.showsTimers else { return false }
     if !look.traits.choosesDetails { return true }
-    if look.isPlaying && view.messages.allSatisfy({ $0.isRoutine || $0.status != .inFlight }) { return true }
     let hearsLeader = view.leader.map { !view.network.isCut(from: $0, to: node.id) } ?? false
     return !hearsLeader && !view.messages.contains { $0.status == .inFlight && $0.content.purpose == .election }
   }

@@ -95,8 +95,10 @@ struct FanDrawing {
   /// - Parameter areLabels: Whether the tokens are large enough for an audience.
   func tokens(areLabels: Bool) -> FanTokens {
     let moving = shape.fan.wires.map { $0.message }.filter { $0.status == .inFlight }
-    return FanTokens(
-      tracks: moving.map { FanTokens.Track(message: $0, path: path(of: $0)) }, labelSpan: areLabels ? x..<x + width - 1 : nil)
+    // The label of a late reply would cover what its receiver has done.
+    let isOver = shape.fan.isReply && shape.fan.hasOutcome
+    let labelSpan = areLabels && !isOver ? x..<x + width - 1 : nil
+    return FanTokens(tracks: moving.map { FanTokens.Track(message: $0, path: path(of: $0)) }, labelSpan: labelSpan)
   }
 
   private func path(of message: MessageView) -> [Point] {

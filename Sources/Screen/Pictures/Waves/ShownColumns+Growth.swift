@@ -145,7 +145,8 @@ extension WaveColumn {
     // Beside a request's own delays, other replies would crowd those out.
     let isSideIssue = fan.isCopy || (fan.isReply && !fan.isElection && story.present.contains { $0.delay != nil })
     let isLateBallot = fan.isReply && fan.isElection && story.view.leader == fan.first.to
-    return !isSideIssue && !isLateBallot && !fan.isCommitNotice && !(story.tellsOutcome && fan.isStopped)
+    let isLateVote = fan.kind == .fastVote && !story.view.requestDelays.contains { $0.isWaiting }
+    return !isSideIssue && !isLateBallot && !isLateVote && !fan.isCommitNotice && !(story.tellsOutcome && fan.isStopped)
   }
 }
 

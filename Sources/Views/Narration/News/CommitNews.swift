@@ -30,12 +30,16 @@ struct CommitNews {
     let isOne = group.values.count == 1
     let start = "\(nodeName(commit.committedBy)) commits \(group.values.map { $0.value }.newsNames)"
     let statement = start + (isOne ? circumstances(of: commit) : circumstances(ofSeveral: group.values))
-    let cause = isOne ? pause(before: commit) ?? detour(of: commit) : nil
+    let cause = isOne ? cause(of: commit) : nil
     var item = NewsItem(.commit, event: group.lastEvent, .commit, statement, cause: cause, nodes: [commit.committedBy])
     item.indexes = group.values.map { $0.index }
     item.requests = group.values.compactMap { $0.requestPosition }
     if isOne && savesOneDelay(commit) { item.reasons = ["Classic Raft needs 3."] }
     return item
+  }
+
+  private func cause(of commit: CommitRecord) -> String? {
+    commit.isDirect ? "the proposer counts the replies" : pause(before: commit) ?? detour(of: commit)
   }
 
   /// Such as ` after 2 delays`.
@@ -54,13 +58,13 @@ struct CommitNews {
 
   /// Why a commit came late.
   private func pause(before commit: CommitRecord) -> String? {
-    guard !commit.isDirect, !missedFastTrack(commit), let position = commit.requestPosition else { return nil }
+    guard !missedFastTrack(commit), let position = commit.requestPosition else { return nil }
     return step.run.pauseText(ofRequestAt: position, until: cluster.request(of: commit)?.commit)
   }
 
   /// Why a value did not simply take the fast track.
   private func detour(of commit: CommitRecord) -> String? {
-    guard !commit.isDirect, let position = commit.requestPosition else { return nil }
+    guard let position = commit.requestPosition else { return nil }
     return ResultBuilder(cluster: cluster, position: position).route.last
   }
 
