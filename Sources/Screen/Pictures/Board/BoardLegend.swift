@@ -6,12 +6,17 @@ import TerminalUI
 struct BoardLegend {
   private var states: [StyledText] = []
   private var fates: [StyledText] = []
+  /// These come and go, so they follow the others, which then stay in place.
+  private var passingStates: [StyledText] = []
   /// Explained only on a wide line.
   private var fineMarks: [StyledText] = []
 
   /// - Parameter logs: Nil if the board has none.
   init(_ view: ClusterView, _ contents: BoardContents, logs: LogsDrawing?, glyphs: GlyphSet) {
-    if let logs { states = Self.states(in: logs, glyphs) }
+    if let logs {
+      states = Self.states(in: logs, glyphs)
+      if logs.view.hasEntry(where: { !$0.isDurable }) { passingStates = [Self.entry("{", "not on disk", "", .text)] }
+    }
     let applied = Set(view.stores?.stores.filter { $0.isRunning }.map { $0.appliedIndex } ?? [])
     guard logs == nil && contents.hasStores && applied.count > 1 else { return }
     states = [StyledText("value", StoresTable.staleStyle) + StyledText(" out of date", .dim)]
@@ -31,15 +36,13 @@ struct BoardLegend {
 
   /// A page explains only the states that it has.
   private static func states(in logs: LogsDrawing, _ glyphs: GlyphSet) -> [StyledText] {
-    func has(_ isInState: (LogCell) -> Bool) -> Bool { logs.view.nodes.contains { $0.cells.contains { $0.hasEntry && isInState($0) } } }
-    func explains(_ isInState: (LogCell) -> Bool) -> Bool { !logs.look.hasText || has(isInState) }
+    func explains(_ isInState: (LogCell) -> Bool) -> Bool { !logs.look.hasText || logs.view.hasEntry(where: isInState) }
     let isClassic = logs.view.fastTrack == .unsupported
     var states: [StyledText] = []
     if !isClassic && explains({ $0.isSelfApproved }) { states.append(entry("(", "self-approved", ")", .selfApproved)) }
     if !logs.frame.entries.isTermOnly && explains({ !$0.isSelfApproved && $0.state != .committed }) {
       states.append(entry("[", isClassic ? "uncommitted" : "leader-approved", "]", .leaderApproved))
     }
-    if has({ !$0.isDurable }) { states.append(entry("{", "not on disk", "", .text)) }
     if explains({ $0.state == .committed }) { states.append(entry(glyphs.tick, " committed", "", .committedFast)) }
     return states
   }
@@ -51,9 +54,17 @@ struct BoardLegend {
 
   func draw(in line: Rect, on canvas: inout PictureCanvas) {
     func hasRoom(for parts: [StyledText]) -> Bool { parts.reduce(0) { $0 + $1.columns + 2 } <= line.width }
-    var parts = (states + fates + fineMarks).map(canvas.glyphs.show)
-    if !hasRoom(for: parts) { parts.removeLast(fineMarks.count) }
-    let isRoomy = hasRoom(for: parts)
-    canvas.buffer.write(StyledText.joining(parts, separator: isRoomy ? "  " : " ", within: line.width, canvas.glyphs), row: 0, in: line)
+    var parts = (states + fates).map(canvas.glyphs.show)
+    let separator = hasRoom(for: parts) ? "  " : " "
+    parts += passingStates.map(canvas.glyphs.show)
+    let withFineMarks = parts + fineMarks.map(canvas.glyphs.show)
+    if hasRoom(for: withFineMarks) { parts = withFineMarks }
+    canvas.buffer.write(StyledText.joining(parts, separator: separator, within: line.width, canvas.glyphs), row: 0, in: line)
+  }
+}
+
+extension ClusterView {
+  fileprivate func hasEntry(where isInState: (LogCell) -> Bool) -> Bool {
+    nodes.contains { $0.cells.contains { $0.hasEntry && isInState($0) } }
   }
 }
