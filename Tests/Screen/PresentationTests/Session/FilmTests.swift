@@ -87,6 +87,34 @@ import Testing
     #expect(pictures.allSatisfy { $0.matches(of: /\+vote/).count == 1 })
   }
 
+  private func pictures(ofRecommended keys: String, seed: UInt64) throws -> [String] {
+    let driver = try opening("recommended", seed: seed)
+    driver.type(keys + " ")
+    var pictures: [String] = []
+    film(driver, milliseconds: 28_000) { frame, _ in pictures.append(frame.picture()) }
+    return pictures
+  }
+
+  /// With these seeds, the proposer commits before the leader does, and replies are still in flight.
+  @Test(arguments: [1, 3] as [UInt64]) func aDirectCommitStaysInView(seed: UInt64) throws {
+    let pictures = try pictures(ofRecommended: "vp\n", seed: seed)
+    let ending = pictures.drop { !$0.contains("S2 commits ‘x’ directly") }
+    try #require(ending.count > 5)
+    for picture in ending {
+      let voteColumnCount = picture.matches(of: /for x/).count
+      try #require(picture.contains(/S2 ─.*commits/), "\(picture)")
+      try #require(voteColumnCount == 1, "\(picture)")
+      try #require(!picture.contains("timer"), "\(picture)")
+    }
+  }
+
+  @Test func theLegendKeepsItsMarksInPlace() throws {
+    let legends = try pictures(ofRecommended: "p\n", seed: 1).compactMap { $0.firstMatch(of: /.*self-approved.*/)?.output }
+    let last = try #require(legends.last)
+    #expect(legends.contains { $0.contains("not on disk") })
+    #expect(legends.allSatisfy { $0.hasPrefix(last) })
+  }
+
   @Test(arguments: [
     ("classic", "K:campaign 5 with 3 4\nKd1X:campaign 1 with 2 3\n"),
     ("recommended", ":isolate 1\n:propose 1 a\n:propose 3 b\n}}:wait 4000\n"),
