@@ -31,7 +31,9 @@ extension WaveStory {
 
   func worth(of column: WaveColumn?) -> Worth {
     guard let column, column.rank != .aside else { return .old }
-    if let request, column.hasProposal(of: request) || column.hasCommit(of: request) { return .subject }
+    // After an election, the headline returns to the request that has waited for it.
+    let subject = request ?? view.requestDelays.last { $0.isWaiting }
+    if let subject, column.hasProposal(of: subject) || column.hasCommit(of: subject) { return .subject }
     let beginning = beginning
     if view.requestDelays.contains(where: { $0.event >= beginning && column.hasProposal(of: $0) }) { return .proposal }
     if column.start < beginning { return .old }

@@ -59,7 +59,7 @@ import Testing
 
   /// Fifteen seeds in a row cover every story in every mode.
   @Test func freePlayAndPresenting() throws {
-    for seed in Seeds.chosen(usual: 60, sample: [2, 6]) {
+    for seed in Seeds.chosen(usual: 60, sample: [2, 6, 47]) {
       let keys = (seed % 2 == 0 ? "v" : "") + Self.stories[Int(seed % 5)]
       let watcher = try watch(keys, in: Self.modes[Int(seed % 3)], seed: seed).watcher
       #expect(!watcher.widths.isEmpty && watcher.banners.count > 1)
@@ -186,7 +186,7 @@ import Testing
     var leadCount = 0
     for seed in Seeds.chosen(usual: 24, sample: [1]) {
       let driver = try opening(Self.modes[Int(seed / 4 % 2)], seed: seed)
-      driver.type("vF" + ["P", "", "pK", "P"][Int(seed % 4)] + " ")
+      driver.type("vF" + ["P", "", "p\nK", "P"][Int(seed % 4)] + " ")
       var rulers: Set<[Int]> = []
       for _ in 0..<Sample.size(40, full: 150) where driver.application.wakeAfterMilliseconds != nil {
         _ = driver.application.elapse(milliseconds: 250)
