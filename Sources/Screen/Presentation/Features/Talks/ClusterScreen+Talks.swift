@@ -57,7 +57,11 @@ extension ClusterScreen {
   }
 
   mutating func returnToScript() {
-    while talk?.isSuspended == true && !places.behind.isEmpty { closePlace() }
+    while talk?.isSuspended == true && !places.behind.isEmpty {
+      closePlace()
+      // That place may have been opened from a race.
+      closeCover()
+    }
     guard let talk else { return }
     if talk.isSuspended { modes.close(TalkMode.self) } else { show(stop: talk.reader.position) }
   }

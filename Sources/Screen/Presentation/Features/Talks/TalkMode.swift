@@ -103,7 +103,7 @@ struct TalkMode: Sendable {
     if !isClick && keepsMeaning { return nil }
     let turnsSlide = isClick || action == .choose || action == .playPause
     let scrolling: [ScreenAction] = turnsSlide ? [.showNewestIndexes] : []
-    guard context.isOnSlide else { return scrolling + [.closeCover, .interrupt, .returnToScript] }
+    guard context.isOnSlide else { return [.closeCover, .interrupt, .returnToScript] + scrolling }
     guard let turning = reader.turnSlides(action, isMoving: session.playback.movement != nil) else { return nil }
     let isOver = reader.isLastPage && reader.phase(at: session.bookmark) == .resting
     if isOver, case .read(.onward)? = turning.first, let sequel = sequel(in: session) { return [.interrupt, sequel] }

@@ -310,11 +310,20 @@ import Testing
     for (width, height) in [(20, 8), (44, 24), (79, 30), (80, 23), (300, 100)] { #expect(driver.picture(width, height).contains("S1")) }
   }
 
+  @Test func aClickReturnsFromAPlaceThatARaceOpened() {
+    let driver = builtInTalk()
+    let slide = driver.slide
+    driver.type("F:new nodes=3\n")
+    driver.press(.pageDown)
+    #expect(driver.slide == slide)
+  }
+
   @Test func randomDetoursLeaveTheTalkUnchanged() throws {
     let all = slides(of: builtInTalk())
     let actions = ["K", ".", "p\n", "P", "3x", "3t", "f", "o\n", "|\n", ":settle\n", ":drop all\n", ":new nodes=3\n\n", "F", "R"]
     let others = ["u", "u", "}", "}}}", "{", "L", "H", "l", "h", "g", "G", "\t", "E", "w", "W", "?", "\n", " ", "4", "m", "<", "B", "X"]
-    for seed in Seeds.range(usual: 200, sample: 1) {
+    // In seed 192, the talk's log is scrolled before another place opens.
+    for seed in Seeds.chosen(usual: 200, sample: [1, 192]) {
       let randomness = Randomness(seed: seed)
       var ordinal: UInt64 = 0
       func draw(below count: Int) -> Int {
