@@ -81,6 +81,9 @@ struct Future {
 
   /// Holds a forwarded request back until the cluster has settled, because a busy or leaderless node drops it.
   mutating func deliverLast(_ write: RequestID) {
+    for node in cluster.nodes where node.queuedForwards.contains(where: { $0.isWrite(write) }) {
+      for _ in node.waitingWrites { step(.persist(node.id)) }
+    }
     let forwards = cluster.network.messages.filter { item in
       item.message.kind == .propose && item.message.entries.contains { $0.isWrite(write) }
     }
@@ -106,6 +109,7 @@ struct Future {
       placed += node.logEntries(from: last + 1) + node.slotEntries + node.waitingWrites.flatMap(\.entries) + node.disk.slots
       placed += stride(from: last + 1, through: node.disk.lastIndex(), by: 1).compactMap { node.disk.entry(at: $0) }
       pending += node.proposedEntries + node.heldEntries
+      pending += node.waitingWrites.flatMap(\.responses).filter { $0.kind == .propose }.flatMap(\.entries)
     }
     pending += cluster.network.messages.filter { $0.message.kind == .propose }.flatMap(\.message.entries)
     return (pending + placed.filter { $0.index > last }).contains { $0.isWrite(write) }

@@ -15,11 +15,12 @@ import Testing
   private var checkCounts: [String: Int] = [:]
   private var seed: UInt64 = 0
 
-  /// These have stranded values, repairs that do not help, proposers that are removed or let go, and a vote that outlasts its entry.
-  private static let hardSeeds: [UInt64] = [61, 321, 877, 971, 101_288, 101_941, 200_444]
+  /// These have a forward that waits for a write, stranded values, repairs that do not help, proposers that are removed or let go, and a
+  /// vote that outlasts its entry.
+  private static let hardSeeds: [UInt64] = [355, 61, 321, 877, 971, 101_288, 101_941, 200_444]
 
   @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
-    for seed in Array(Seeds.range(usual: 2000, sample: 6)) + Sample.take(1, of: Self.hardSeeds) {
+    for seed in Array(Seeds.range(usual: 2000, sample: 6)) + Sample.take(2, of: Self.hardSeeds) {
       self.seed = seed
       let schedule = RandomSchedule.withAnySettings(seed: seed)
       var settings = schedule.cluster.settings

@@ -19,6 +19,11 @@ extension SimulatedNode {
     return replica.direct.heldHandovers.flatMap { $0.entries } + waiting.filter { $0.index <= replica.log.lastIndex }
   }
 
+  /// The values that the node will forward to the leader once a write has completed (rule D4).
+  package var queuedForwards: [Entry] {
+    waitingWrites.flatMap { $0.responses }.filter { $0.kind == .propose }.flatMap { $0.entries }
+  }
+
   package func logEntries(from first: LogIndex, through last: LogIndex? = nil) -> [Entry] {
     let start = max(first, firstLogIndex)
     let end = min(last ?? lastLogIndex, lastLogIndex)

@@ -97,7 +97,7 @@ package struct StatusFinder {
   private mutating func stranding(of request: TrackedRequest, at position: Int) -> WaitCause? {
     if let leader = cluster.actingLeader.flatMap(cluster.node), request.logIndex(at: leader, in: cluster) != nil { return nil }
     let copies = Whereabouts(of: request, in: cluster)
-    let isForwarded = copies.messages.contains { $0.message.kind == .propose }
+    let isForwarded = !copies.forwarders.isEmpty || copies.messages.contains { $0.message.kind == .propose }
     let isLookedAfter = copies.proposal != nil || !copies.handovers.isEmpty || isForwarded
     let mayGiveUp = copies.proposal != nil && canProposersGiveUp
     if isLookedAfter && !mayGiveUp && !hasMembershipChange { return nil }

@@ -24,6 +24,7 @@ package struct WaitFinder {
     let copies = Whereabouts(of: request, in: cluster)
     let forwards = copies.messages.filter { $0.message.kind == .propose }
     if let staleLeadership { return staleLeadership }
+    if let node = copies.forwarders.first { return obstruction(.delivery, blockers(of: node), around: node) ?? .disks([node]) }
     let isOnlyInMessages = copies.holders.isEmpty && copies.handovers.isEmpty && copies.proposal == nil
     if isOnlyInMessages, let item = forwards.first ?? copies.messages.first { return cause(ofLastCopyIn: item) }
     guard let leader else { return causeOfElecting }

@@ -11,6 +11,8 @@ package struct Whereabouts {
   private var disks: [NodeID] = []
   /// The nodes that hold it as a handover (rule E7.2).
   private(set) var handovers: [NodeID] = []
+  /// The nodes that will forward it after a write.
+  private(set) var forwarders: [NodeID] = []
   /// The proposer's own copy, which it resends.
   let proposal: Entry?
   let messages: [InFlightMessage]
@@ -31,6 +33,7 @@ package struct Whereabouts {
       let isEntryUnwritten = node.waitingWrites.contains { $0.entries.contains(where: isLiveCopy) }
       if isSlotUnwritten || isEntryUnwritten { diskQueues.append(node.id) }
       if node.heldEntries.contains(where: request.isCopy) { handovers.append(node.id) }
+      if node.queuedForwards.contains(where: request.isCopy) { forwarders.append(node.id) }
     }
     proposal = cluster.node(request.node)?.proposedEntries.first(where: request.isCopy)
     messages = cluster.network.messages.filter { !$0.isDoomed && request.isCarried(by: $0.message, in: cluster) }
@@ -39,5 +42,5 @@ package struct Whereabouts {
   /// The nodes that store the value.
   package var holders: [NodeID] { Set(logs + slots + diskQueues + disks).sorted() }
 
-  package var isEmpty: Bool { holders.isEmpty && messages.isEmpty && handovers.isEmpty && proposal == nil }
+  package var isEmpty: Bool { holders.isEmpty && messages.isEmpty && handovers.isEmpty && forwarders.isEmpty && proposal == nil }
 }
