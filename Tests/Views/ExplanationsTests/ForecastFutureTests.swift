@@ -29,7 +29,8 @@ import Testing
   /// A proposer retries without a leader, and a candidate learns of its new configuration only from a refusal or from a heartbeat.
   /// A proposer resends before an armed crash, replies make one retry, and only some of the appends that complete a change arrive.
   /// Two proposers resend, and the first one's value lets recovery reach the second one's.
-  @Test(arguments: [UInt64(927), 944, 366, 371, 820, 774, 1486, 874]) func rareFutures(seed: UInt64) throws {
+  /// A proposer that has not stored its value restarts, and so does a voter that is writing it.
+  @Test(arguments: [UInt64(927), 944, 366, 371, 820, 774, 1486, 874, 113, 1283]) func rareFutures(seed: UInt64) throws {
     var counts: [String: Int] = [:]
     #expect(try check(UnsettledRun(seed: seed).run, seed: seed, &counts) == [])
   }

@@ -26,9 +26,9 @@ extension Contingency {
 
   /// The conditions under which it does not happen, and under which it does.
   var conditions: (without: String, with: String) {
+    let partCount = [arrivals.isEmpty, lostWrites.isEmpty, resends.isEmpty].count { !$0 } + forgotten.count
+    if partCount > 1 { return (Self.presentCondition, "in that case") }
     if !forgotten.isEmpty { return ("if it runs on", "if it restarts") }
-    let kindCount = [arrivals.isEmpty, lostWrites.isEmpty, resends.isEmpty].count { !$0 }
-    if kindCount > 1 { return (Self.presentCondition, "in that case") }
     if !resends.isEmpty { return ("before a resend", "after the resend") }
     if arrivals.isEmpty {
       return writeNames.count == 1 ? ("if it is written", "if it is lost") : ("if they are written", "if they are lost")

@@ -39,7 +39,8 @@ struct ContingencyList {
       add { nothing.losingWrites(at: [node]) }
     }
     let hasArrivals = contingencies.contains { !$0.arrivals.isEmpty }
-    for proposer in cluster.nodes.filter({ !$0.proposedEntries.isEmpty }).map({ $0.id }) {
+    let proposers = cluster.nodes.filter { !$0.proposedEntries.isEmpty }.map { $0.id }
+    for proposer in proposers {
       // This one differs from the others only once the leases have expired.
       if let restart = nothing.forgettingProposals(of: proposer) { contingencies.append(restart) }
       add { nothing.resending(from: proposer) }
@@ -56,6 +57,15 @@ struct ContingencyList {
       let ready = nothing.losingWrites(at: writers.filter { !resenders.contains($0) }).repairing(for: proposer)
       addIfResent(resenders.reduce(ready) { $0.resending(from: $1) })
     }
+    addRestartOfAll(proposers, writers, after: nothing)
+  }
+
+  /// A value may survive the restart of any one node that has it only in memory, but not that of them all.
+  private mutating func addRestartOfAll(_ proposers: [NodeID], _ writers: [NodeID], after start: Contingency) {
+    let forgetful = proposers.reduce(start) { $0.forgettingProposals(of: $1) ?? $0 }
+    if forgetful.forgotten.isEmpty { return }
+    let restarted = forgetful.losingWrites(at: writers)
+    if restarted.forgotten.count + restarted.lostWrites.count > 1 { contingencies.append(restarted) }
   }
 
   /// The other nodes that have an open proposal below the last one of `proposer`.
