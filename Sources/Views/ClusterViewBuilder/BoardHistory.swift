@@ -162,10 +162,10 @@ extension MessageHistory {
   func start(ofLastFans count: Int, in cluster: Cluster) -> Int {
     // A broadcast that arrives is one fan, and the replies to it are mostly another.
     var missing = count * (cluster.nodes.count - 1) * 2 / 3
-    var firstSend = cluster.network.messages.reduce(Int.max) { min($0, $1.sentByEvent) }
+    var firstSend = cluster.network.messages.reduce(Int.max) { min($0, cluster.start(ofExchangeWith: $1)) }
     for position in messages.indices.reversed() {
       if missing <= 0 && messages[position].event < firstSend { return position + 1 }
-      firstSend = min(firstSend, messages[position].item.sentByEvent)
+      firstSend = min(firstSend, cluster.start(ofExchangeWith: messages[position].item))
       let kind = messages[position].item.message.kind
       // After an election or a loss, what the board shows can depend on much older messages.
       if kind == .vote || kind == .preVote || !messages[position].wasReceived { return 0 }
@@ -173,6 +173,15 @@ extension MessageHistory {
       if bringsValue { missing -= 1 }
     }
     return 0
+  }
+}
+
+extension Cluster {
+  /// A proposal that is sent again belongs with its first attempt.
+  fileprivate func start(ofExchangeWith item: InFlightMessage) -> Int {
+    guard item.message.kind == .fastProposal, let entry = item.message.entries.first else { return item.sentByEvent }
+    let request = ApplicationCommand.request(in: entry.data).flatMap(requestHistory.record)
+    return request?.event ?? item.sentByEvent
   }
 }
 
