@@ -194,10 +194,13 @@ Ready ==
      /\ UNCHANGED <<network, led>>
 
 \* R11, R14, R18. Writes are atomic and ordered. Messages that depend on a write are sent only after it completes.
+\* D1. Without the fast track, the write of a snapshot may leave the commit index as it was.
 Persist ==
+  LET keepsCommit == ~HasFastPath /\ e.prop.disk.compacted > me.disk.commit /\ e.prop.disk.commit = me.disk.commit
+      disk == [Head(me.writes).disk EXCEPT !.commit = IF keepsCommit THEN me.disk.commit ELSE @] IN
   /\ Demand(me.writes # <<>>, "only a write that waits reaches the disk")
-  /\ Shows(e.prop.disk, Head(me.writes).disk, "R11: by the rules the disk")
-  /\ Becomes([me EXCEPT !.disk = Head(me.writes).disk, !.writes = Tail(@)])
+  /\ Shows(e.prop.disk, disk, "R11: by the rules the disk")
+  /\ Becomes([me EXCEPT !.disk = disk, !.writes = Tail(@)])
   /\ network' = network \cup Head(me.writes).messages
   /\ UNCHANGED <<led, chosen>>
 
