@@ -10,7 +10,7 @@ struct BadArgumentTests {
       of: [
         (["--bogus"], "unknown option '--bogus'; \(Fastraft.usage)"),
         (["-x"], "unknown option '-x'; \(Fastraft.usage)"),
-        (["one", "two"], "unexpected argument 'two'; \(Fastraft.usage)"),
+        (["one", "two"], "unexpected argument 'two'; only a lecture has several files: use --present, without --plain; \(Fastraft.usage)"),
         (["--theme"], "missing value for '--theme <name|path>'; \(Fastraft.usage)"),
         (["--classic=yes"], "the option '--classic' does not take any value, but 'yes' was specified; \(Fastraft.usage)"),
         (["--nodes", "0"], "the value '0' is invalid for '--nodes <count>': expected a number from 1 to 9"),

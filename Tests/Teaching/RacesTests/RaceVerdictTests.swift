@@ -83,9 +83,10 @@ import Testing
     let figures = means.map { "\($0 / 1000) ms" }
     let range = figures[0] == figures[1] ? figures[0] : means.sorted().map { "\($0 / 1000) ms" }.joined(separator: " to ")
     let names = means[0] < means[1] ? "the paper's rules and classic Raft" : "classic Raft and the paper's rules"
-    var verdict = "\(names) tie: mean \(range)"
-    if means[0] + 4000 < means[1] { verdict = "the paper's rules win: mean \(figures[0]) against \(figures[1]) in classic Raft" }
-    if means[1] + 4000 < means[0] { verdict = "classic Raft wins: mean \(figures[1]) against \(figures[0]) with the paper's rules" }
+    let label = judged.count > 1 ? "mean " : ""
+    var verdict = "\(names) tie: \(label)\(range)"
+    if means[0] + 4000 < means[1] { verdict = "the paper's rules win: \(label)\(figures[0]) against \(figures[1]) in classic Raft" }
+    if means[1] + 4000 < means[0] { verdict = "classic Raft wins: \(label)\(figures[1]) against \(figures[0]) with the paper's rules" }
     let omitted = troubles.map { $0 + "s" }
     let scope = omitted.isEmpty ? "Over \(values.count) requests" : "Without " + omitted.joined(separator: " and ")
     return ("\(scope), \(verdict)", table)
@@ -93,7 +94,7 @@ import Testing
 
   @Test func theRaceAndTheResultsAgreeWithASumOfTheWaits() throws {
     var tones: Set<RaceReport.Tone> = []
-    for seed in Seeds.chosen(usual: 200, sample: [1, 2, 6]) {
+    for seed in Seeds.chosen(usual: 200, sample: [1, 2, 6, 14]) {
       let count = seed % 25 == 0 ? 500 : [2, 9, 30, 5, 50, 14, 110][Int(seed % 7)]
       let manner = ["", " at 2-5 every 10", " at 2"][Int(seed % 3)] + (seed % 2 == 0 ? " with crashes" : "")
       var run = try run(seed: seed, "load \(count - 1)" + manner)

@@ -25,7 +25,7 @@ import Testing
 
   @Test func randomRunsWithFaults() throws {
     var shapes: Set<String> = []
-    for seed in Seeds.range(usual: 200, sample: 4) {
+    for seed in Seeds.range(usual: 200, sample: 6) {
       let run = try randomRun(seed: seed)
       var screen = ClusterScreen(run: run)
       screen.use(.etcd)

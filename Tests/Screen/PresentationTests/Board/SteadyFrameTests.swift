@@ -25,7 +25,8 @@ import Testing
         let places = try [now, earlier].map(landmarks)
         try #require(places[0] == places[1], screen)
         try #require(now.rows.last == earlier.rows.last, screen)
-        let hasTallyOnLegend = String(now.rows[legend.y]).contains(/┃|counting|to count|commit(s|ted)[ ,]\w/)
+        let hasTally = now.rows[...legend.y].suffix(4).contains { String($0).contains(/^ (index|term) \d|┃/) }
+        let hasTallyOnLegend = hasTally && now.place(of: "▶ arrived") == nil && !now.rows[legend.y].allSatisfy(\.isWhitespace)
         try #require(now.place(of: "▶ arrived") == legend || hasTallyOnLegend, screen)
         if now.columns[0].index != earlier.columns[0].index {
           scrollCount += 1

@@ -69,8 +69,8 @@ struct ScreenReader {
   /// The pending messages that the screen lists, and the number of hidden messages that the pane's legend reports.
   var pendingMessages: (drawn: [PendingMessage], hidden: Int) {
     guard let title = find("─ Messages: "), let legend = find("● sender", from: title.y) else { return ([], 0) }
-    // A space divides the pane's line from that of its neighbour, if it has one.
-    let right = rows[title.y][title.x...].firstRange(of: Array("─ ─"))?.lowerBound ?? buffer.size.width
+    // The pane ends with its line.
+    let right = rows[title.y][title.x...].firstRange(of: Array("── "))?.upperBound ?? buffer.size.width
     let lanes = words(title.y + 1, title.x..<right).compactMap { word in NodeID(word.text.dropFirst()).map { (node: $0, x: word.x + 1) } }
     var drawn: [PendingMessage] = []
     for y in title.y + 2..<legend.y {

@@ -15,7 +15,10 @@ struct ExampleTraceTests {
     for voter in [5, 4, 1, 3] as [NodeID] { try cluster.deliver { $0.to == voter } }
     for voter in [5, 4] as [NodeID] { try cluster.deliver { $0.from == voter } }
     for id in NodeID(1)...5 {
-      let own = events(cluster.text, of: id)
+      var own = events(cluster.text, of: id)
+      // A bootstrap's entries are applied one Ready later than in etcd/raft (rule D7).
+      let readies = try #require(cluster.names(id).firstRange(of: ["Ready", "Ready", "ApplyConfChange"]))
+      own.remove(at: readies.lowerBound)
       let theirs = events(try #require(TranscriptData.exampleTrace), of: id).prefix(own.count)
       #expect(own.count >= 16)
       for (position, (mine, recorded)) in zip(own, theirs).enumerated() { #expect(mine == recorded, "event \(position) of node \(id)") }
