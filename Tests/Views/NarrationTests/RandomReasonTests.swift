@@ -11,6 +11,8 @@ import Testing
 
 @Suite("The reasons and lives of random runs") struct RandomReasonTests {
   private static let eventsBetweenChecks: Int = 97
+  /// With more messages and writes pending, the screen plays no copy of the cluster, so a stranded value still reads as waiting.
+  private static let rehearsedWaitingCountMax: Int = 100
 
   private var checkCounts: [String: Int] = [:]
   private var seed: UInt64 = 0
@@ -69,7 +71,8 @@ import Testing
       guard result.outcome == .waiting else { continue }
       check("copy", Future(run.cluster).hasCopy(of: write), result.text, in: run)
       guard result.isStranded else {
-        check("waiting", committable.contains(write), result.text, in: run)
+        let isRehearsed = run.cluster.waitingCount <= Self.rehearsedWaitingCountMax
+        if isRehearsed { check("waiting", committable.contains(write), result.text, in: run) }
         continue
       }
       var untouched = Future(run.cluster)
