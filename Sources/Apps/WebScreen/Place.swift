@@ -22,6 +22,8 @@ struct Place {
   var hasWork: Bool
   /// The branch of the talk that is being presented, if any.
   var slideBranch: Int?
+  /// Whether no talk is being presented. Release 0.11 stored that in the same way as a first slide, so its places never say so.
+  var isOutsideTalk: Bool
   /// The length of the lesson, which shows whether it has been rewritten since. Release 0.4 did not store it.
   var lessonEventCount: Int
   /// The end of a link to the open race, or nothing. Release 0.9 did not store it.
@@ -43,6 +45,7 @@ struct Place {
     isChanged = screen.isChanged
     hasWork = (isChanged && kind != .lesson) || hasOtherWork
     slideBranch = HostedScreen(screen).slideBranch
+    isOutsideTalk = slideBranch == nil
     lessonEventCount = screen.lessonEventCount
     race = screen.raceLinkEnding
   }
@@ -60,8 +63,10 @@ struct Place {
     lessonEventCount = request.number(8, in: counts)
     race = request.text(9)
     // Release 0.11 stored only one place, and neither of these.
-    isChanged = request.text(10).isEmpty ? hasWork : request.text(10) == "1"
+    let isOfEarlierRelease: Bool = request.text(10).isEmpty
+    isChanged = isOfEarlierRelease ? hasWork : request.text(10) == "1"
     slideBranch = request.text(11).isEmpty ? nil : request.number(11, in: counts)
+    isOutsideTalk = slideBranch == nil && !isOfEarlierRelease
   }
 
   var json: String {

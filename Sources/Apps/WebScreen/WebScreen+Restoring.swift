@@ -62,6 +62,7 @@ extension WebScreen {
       let restored: (branch: Int, event: Int) = screen.position
       if talk != nil { screen.adopt(talk) }
       if place.slideBranch != nil || place.lessonStop > 0 { screen.present(fromSlide: place.lessonStop, on: place.slideBranch ?? 0) }
+      if place.isOutsideTalk && HostedScreen(screen).slide != nil { screen.present(false) }
       // A talk begins on a slide, but the speaker may have been on a detour.
       if screen.position != restored { screen.position = restored }
     }

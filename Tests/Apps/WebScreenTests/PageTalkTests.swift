@@ -17,6 +17,15 @@ import Testing
     #expect(page.layout == "play")
   }
 
+  @Test(arguments: [talk, "break-m9"]) func aReloadDoesNotResumeATalkThatWasLeft(link: String) throws {
+    let page = try PageDriver(link: link)
+    try page.press("v")
+    try #require(page.card.isEmpty)
+    let reloaded = try page.reloaded()
+    #expect(reloaded.card.isEmpty)
+    #expect(reloaded.place == page.place)
+  }
+
   @Test func aDetourAndARaceLeadBackToTheSlide() throws {
     let page = try PageDriver(link: Self.talk + "/4", columns: 53, rows: 26)
     let place = page.place.prefix(6)
