@@ -32,7 +32,7 @@ import TextFormats
       ["theme or configuration file", "\(InputLimits.tomlBytes >> 20) MiB"], ["one key or value", "\(InputLimits.valueBytes >> 10) KiB"],
       ["all keys and values of a file's commands, counting repetitions", "\(InputLimits.totalValueBytes >> 20) MiB"],
       ["words in a line", "\(InputLimits.wordsPerLine)"], ["commands in a file, counting repetitions", "\(InputLimits.commands)"],
-      ["events of a scenario, lesson or share token", "\(InputLimits.events)"],
+      ["events of a run on the screen, a scenario, a lesson or a share token", "\(InputLimits.events)"],
       ["count of `tick`, `step` and `play`", "\(InputLimits.count)"], ["count of `repeat`", "\(InputLimits.repeatCount)"],
       ["messages and writes that one command may leave waiting", "\(InputLimits.waitingMessages)"],
       ["depth of `not`, and of TOML tables and lists", "\(InputLimits.nesting)"],
