@@ -39,7 +39,7 @@ public struct Config: Hashable, Sendable {
   public var stepDownOnRemoval: Bool = true
   /// Whether the fast track is enabled (<doc:TheFastTrack>). The setting must be the same on every node, and must not change for the
   /// lifetime of the storage.
-  public var enableFastPath: Bool = false
+  public var enableFastPath: Bool
   /// Fast track: the maximum distance, in indexes, between the last leader-approved entry and a new self-approved entry. This bounds the
   /// memory that a faulty or greedy proposer can consume.
   public var fastWindow: UInt64 = 256
@@ -54,23 +54,21 @@ public struct Config: Hashable, Sendable {
   /// Whether the node is replaying a recording with redacted payloads. If so, the node cannot compute the digests of the original payloads.
   package var hasRedactedPayloads: Bool = false
 
-  /// Creates the configuration of a classic Raft node. Set ``enableFastPath`` to add the fast track.
+  /// Creates the configuration of a classic Raft node or, with `enableFastPath`, of a Fast Raft node.
   public init(
-    id: NodeID, electionTicks: Int = 10, heartbeatTicks: Int = 1, sizePerMessageMax: UInt64 = 1 << 20, inflightMessagesMax: Int = 256
+    id: NodeID, electionTicks: Int = 10, heartbeatTicks: Int = 1, sizePerMessageMax: UInt64 = 1 << 20, inflightMessagesMax: Int = 256,
+    enableFastPath: Bool = false
   ) {
     self.id = id
     self.electionTicks = electionTicks
     self.heartbeatTicks = heartbeatTicks
     self.sizePerMessageMax = sizePerMessageMax
     self.inflightMessagesMax = inflightMessagesMax
+    self.enableFastPath = enableFastPath
   }
 
   /// Returns the default configuration with ``enableFastPath`` set.
-  public static func recommended(id: NodeID) -> Config {
-    var config = Config(id: id)
-    config.enableFastPath = true
-    return config
-  }
+  public static func recommended(id: NodeID) -> Config { Config(id: id, enableFastPath: true) }
 
   /// Returns a configuration with etcd/raft's rules and defaults or, once you set ``enableFastPath``, the rules of the Fast Raft paper.
   ///
