@@ -45,14 +45,20 @@ package enum WhyExport {
       ])
     }
     let obstacles = answer.obstacles.map { JSONText.object([("node", "\($0.node)"), ("text", JSONText.string($0.text))]) }
-    let ways = answer.ways.map {
-      JSONText.object([("steps", strings($0.steps.map { $0.text(using: .etcd) })), ("outcome", JSONText.string($0.outcome))])
+    let commands: [String] = answer.advice?.commands ?? []
+    let opening = Array(commands.prefix(answer.advice?.openingCount ?? 0))
+    let ways = answer.advice.map { advice in
+      [
+        JSONText.object([
+          ("steps", strings(commands.dropFirst(opening.count).map { "run `\($0)`" })), ("outcome", JSONText.string(advice.outcome)),
+        ])
+      ]
     }
     return JSONText.object(
       [
         ("hasHappened", "\(answer.hasHappened)"), ("headline", JSONText.string(answer.headline)), ("needs", JSONText.array(needs)),
-        ("obstacles", JSONText.array(obstacles)), ("opening", strings(answer.opening.map { Command(for: $0).exportedText })),
-        ("ways", JSONText.array(ways)), ("commands", answer.advice.map { strings($0.commands) } ?? "null"),
+        ("obstacles", JSONText.array(obstacles)), ("opening", strings(opening)),
+        ("ways", JSONText.array(ways ?? [])), ("commands", answer.advice.map { strings($0.commands) } ?? "null"),
         ("isComplete", "\(answer.isComplete)"),
         ("ticks", answer.ticks.map { "\($0)" } ?? "null"),
         ("claims", JSONText.array(answer.statements.map(json(of:)))),

@@ -3,5 +3,5 @@ package enum NextMove: Hashable, Sendable {
   case explain, showReports, showForecast
   case stepForward, completeWrite, deliver, waitForTimer
   case restart, campaign, propose
-  case playOrHeal, play
+  case playOrCampaign, playOrHeal, heal, play, askWhyNot
 }

@@ -142,6 +142,8 @@ package struct VoteTally: Hashable, Sendable {
   package var missedQuorum: Int?
   /// The leader, if a proposer counts its acknowledgement among votes.
   package var ackingLeader: NodeID?
+  /// Whether the proposer stores nothing before the leader's append, so that it too counts by its acknowledgement.
+  package var isProposerAcking: Bool = false
   /// The number of equal reports from which a new leader must keep a value.
   package var reportQuorum: Int?
   /// The number of the round of heartbeats that a read still waits for.

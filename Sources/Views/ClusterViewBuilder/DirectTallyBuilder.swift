@@ -68,6 +68,7 @@ struct DirectTallyBuilder {
     let noun = track == .fast ? "vote" : "ack"
     tally.thresholds = count.thresholds(noun, noun + "s", to: "commit directly")
     tally.proposer = node
+    tally.isProposerAcking = track == .fast && cluster.running(node)?.replica.votesByOwnAcknowledgement == true
     tally.counter = node
     tally.note = Self.counter(node)
     return tally

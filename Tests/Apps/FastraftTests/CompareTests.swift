@@ -30,13 +30,13 @@ import Testing
 
   @Test("--direct adds two modes") func direct() throws {
     let output = try Fastraft.run(small + ["--direct"]).output
-    #expect(output.contains(/classic +paper's rules +direct only +recommended +acks +direct\n/))
+    #expect(output.contains(/classic +Fast Raft +direct only +recommended +acks +direct\n/))
   }
 
   @Test("Four modes are shown, and the gain is divided between the mechanisms", arguments: [[], ["--recommended"]])
   func credit(options: [String]) throws {
     let output = try Fastraft.run(small + options).output
-    #expect(output.contains(/classic +paper's rules +direct only +recommended\n/))
+    #expect(output.contains(/classic +Fast Raft +direct only +recommended\n/))
     #expect(output.contains(/One follower at a time.* Direct commits save 2\d%, and the fast track \d\d% more/))
   }
 

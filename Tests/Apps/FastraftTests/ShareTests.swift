@@ -88,7 +88,7 @@ import Testing
     let talk = "fast-raft-in-ten-minutes"
     let result = format == "plain" ? try fastraft(talk, "--plain") : try fastraft("export", talk, "--format", format)
     #expect(result.status == 0)
-    for text in ["Store it and vote", "rules win: ", "2 of 3 report it", "it lost index 3", "When the fast track wins"] {
+    for text in ["Store it and vote", "Raft wins: ", "2 of 3 report it", "it lost index 3", "When the fast track wins"] {
       #expect(result.output.contains(text))
     }
   }

@@ -16,8 +16,10 @@ import Testing
   @Test("On equal links, each mechanism saves one delay, whichever mode the run has", arguments: ["fast", "recommended", "tuned"])
   func equalLinks(mode: String) throws {
     let report = try report("jitter=0 \(mode)", "settle; propose 2 x; settle")
-    #expect(report.headline == "The recommended settings win: 20 ms against 40 ms in classic Raft")
-    #expect(report.detail == "Direct commits save 10 ms, and the fast track 10 ms more.")
+    let winners = ["fast": "Fast Raft wins: 30", "recommended": "The recommended settings win: 20", "tuned": "Your settings win: 30"]
+    #expect(report.headline == "\(winners[mode] ?? "") ms against 40 ms in classic Raft")
+    #expect(report.detail.hasPrefix("The recommended settings beat both: 20 ms.") == (mode != "recommended"))
+    #expect(report.details.last == "Direct commits save 10 ms, and the fast track 10 ms more.")
     #expect(report.ranking?.mean(in: .paper) == 30_000)
     #expect(report.rows[0].modes.contains(.custom) == (mode == "tuned"))
   }
@@ -30,15 +32,15 @@ import Testing
 
   @Test func theRecommendedSettingsWinACollisionThatThePapersRulesLose() throws {
     let report = try report("seed=32 fast", "settle; contend 4 x 3 y; settle")
-    #expect(report.headline.hasPrefix("Over 2 requests, the recommended settings win: "))
-    #expect(report.details.first?.hasSuffix(" ms, and the fast track adds nothing.") == true, "\(report.detail)")
+    #expect(report.headline.hasPrefix("Over 2 requests, classic Raft wins: "))
+    #expect(report.details[0].contains("beat both") && report.details[1].hasSuffix(" the fast track adds nothing."), "\(report.detail)")
     let ranking = try #require(report.ranking)
     #expect(ranking.mean(in: .paper) > ranking.mean(in: .classic))
   }
 
   @Test func aWriteAtTheLeaderIsATie() throws {
     let report = try report("jitter=0 fast", "settle; propose 1 x; settle")
-    #expect(report.headline == "All modes tie: 20 ms" && report.detail.isEmpty)
+    #expect(report.headline == "Fast Raft and classic Raft tie: 20 ms" && report.detail == "The recommended settings take 20 ms.")
   }
 
   @Test func aLostQuorumIsAnOutageEvenWithoutAnElection() throws {

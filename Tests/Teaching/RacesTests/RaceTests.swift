@@ -226,7 +226,7 @@ import Testing
     row.classic.microsecondsAtProposer = 30_000
     #expect(row.verdict == "It is a tie.")
     row.classic.microsecondsAtProposer = 33_000
-    #expect(row.verdict == "The paper's rules win by 7 ms.")
+    #expect(row.verdict == "Fast Raft wins by 7 ms.")
     // If both tracks take three message delays, each of the three messages can add jitter.
     // A difference of up to three times the jitter is then a tie.
     row.classicProgress.answeredAfter = 3

@@ -82,11 +82,10 @@ import Testing
     let means = waits(judged).map(mean)
     let figures = means.map { "\($0 / 1000) ms" }
     let range = figures[0] == figures[1] ? figures[0] : means.sorted().map { "\($0 / 1000) ms" }.joined(separator: " to ")
-    let names = means[0] < means[1] ? "the paper's rules and classic Raft" : "classic Raft and the paper's rules"
     let label = judged.count > 1 ? "mean " : ""
-    var verdict = "\(names) tie: \(label)\(range)"
-    if means[0] + 4000 < means[1] { verdict = "the paper's rules win: \(label)\(figures[0]) against \(figures[1]) in classic Raft" }
-    if means[1] + 4000 < means[0] { verdict = "classic Raft wins: \(label)\(figures[1]) against \(figures[0]) with the paper's rules" }
+    var verdict = "Fast Raft and classic Raft tie: \(label)\(range)"
+    if means[0] + 4000 < means[1] { verdict = "Fast Raft wins: \(label)\(figures[0]) against \(figures[1]) in classic Raft" }
+    if means[1] + 4000 < means[0] { verdict = "classic Raft wins: \(label)\(figures[1]) against \(figures[0]) in Fast Raft" }
     let omitted = troubles.map { $0 + "s" }
     let scope = omitted.isEmpty ? "Over \(values.count) requests" : "Without " + omitted.joined(separator: " and ")
     return ("\(scope), \(verdict)", table)
@@ -123,14 +122,14 @@ import Testing
   @Test func unansweredRequestsAreNotHidden() throws {
     let report = RaceReport(finishedRace(of: try run(seed: 1, "load 10", "propose 3 x", "crash 3", "settle")))
     #expect(report.headline.hasPrefix("Without outages, "))
-    #expect(report.detail.contains("1 met an outage. Unanswered: classic Raft 1, paper's rules 1,"))
+    #expect(report.detail.contains("1 met an outage. Unanswered: classic Raft 1, Fast Raft 1,"))
   }
 
   @Test func aLaterElectionDoesNotChangeTheVerdict() throws {
     let one = try run(seed: 1, "propose 2 x", "play until committed 2 x at 2", "crash 1", "settle")
-    #expect(finishedRace(of: one).race.rows[0].verdict?.hasPrefix("The paper's rules win") == true)
+    #expect(finishedRace(of: one).race.rows[0].verdict?.hasPrefix("Fast Raft wins") == true)
     let two = try run(seed: 1, "propose 2 x", "settle", "propose 3 y", "settle", "crash 1", "settle")
-    #expect(RaceReport(finishedRace(of: two)).headline.hasPrefix("Over 2 requests, the recommended settings win"))
+    #expect(RaceReport(finishedRace(of: two)).headline.hasPrefix("Over 2 requests, Fast Raft wins"))
   }
 
   @Test func theOpeningElectionsMessagesAreNotCounted() throws {

@@ -7,7 +7,7 @@ import Simulation
 
 /// Verifies a "why not" answer by following its advice and checking the resulting state, independently of the search that produced it.
 struct AnswerWitness {
-  /// The number of answers checked, by what they advise: delivering messages, waiting, or nothing.
+  /// The number of answers checked, by what they advise: commands, waiting, or nothing.
   private(set) var counts: [String: Int] = [:]
 
   /// Describes an error in an answer, or returns nil if there is none.
@@ -17,50 +17,42 @@ struct AnswerWitness {
     }
     counts["claims", default: 0] += answer.claims.count
     if let problem = Self.typing(answer, in: run) { return problem }
-    guard !answer.hasHappened else {
-      return Self.hasHappened(answer.subject, in: run.cluster) ? Self.falseMissingFastQuorum(answer, run) : "it has not happened"
-    }
+    guard !answer.hasHappened else { return Self.hasHappened(answer.subject, in: run.cluster) ? nil : "it has not happened" }
     let meant = Self.meant(by: answer.subject, in: run.cluster) ?? answer.expected
-    for way in answer.ways.prefix(3) {
-      counts["sets", default: 0] += 1
-      var after = run
-      for input in answer.opening { after.apply(input) }
-      after.applySteps(way)
-      if !Self.hasHappened(answer.subject, in: after.cluster) { return "\(answer.opening) and \(way.text(using: .etcd)) is not enough" }
-      if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) {
-        return "\(way.text(using: .etcd)) commits \(other) instead"
+    if let advice = answer.advice {
+      counts["advice", default: 0] += 1
+      let after = run.cluster.applying(advice.inputs)
+      if let other = Self.replacement(of: meant, answer.subject, in: after), !advice.outcome.contains("instead of") {
+        return "the advice commits \(other) instead, and does not say so"
       }
-      if let lost = Self.loss(by: answer.subject, run.cluster, after.cluster), !way.text(using: .etcd).contains(lost),
-        !way.text(using: .etcd).contains(", ending with ")
-      {
-        return "\(answer.opening) and \(way.text(using: .etcd)) loses \(lost), and does not say so"
+      let isBrief = advice.outcome.contains(", ending with ")
+      if let lost = Self.loss(by: answer.subject, run.cluster, after), !advice.outcome.contains(lost), !isBrief {
+        return "the advice loses \(lost), and does not say so"
       }
+    } else if !answer.isImpossible {
+      counts["none", default: 0] += 1
+      if let way = Self.election(of: answer.subject, run) { return way }
     }
-    guard answer.ways.isEmpty else { return nil }
     var after = run
     Self.deliverAll(&after)
-    if Self.hasHappened(answer.subject, in: after.cluster), Self.replacement(of: meant, answer.subject, in: after.cluster) == nil {
-      return "all that is on its way does it, and nothing is named"
+    func isReached() -> Bool {
+      Self.hasHappened(answer.subject, in: after.cluster) && Self.replacement(of: meant, answer.subject, in: after.cluster) == nil
     }
-    guard let ticks = answer.ticks else {
-      counts["none", default: 0] += 1
-      // Accept the answer if its remedy consists only of commands to run, with no faults to remove.
-      return answer.remedy?.faults.isEmpty == true ? nil : Self.election(of: answer.subject, run)
-    }
+    if isReached() && answer.advice == nil { return "all that is on its way does it, and nothing is advised" }
+    guard answer.outlook == "Waiting is enough." else { return nil }
     counts["waits", default: 0] += 1
-    for _ in 0..<ticks {
+    for _ in 0..<(answer.ticks ?? 0) {
       after.apply(.tick(nil))
       Self.deliverAll(&after)
     }
-    if let other = Self.replacement(of: meant, answer.subject, in: after.cluster) { return "\(ticks) ticks commit \(other) instead" }
-    return Self.hasHappened(answer.subject, in: after.cluster) ? nil : "\(ticks) ticks are not enough"
+    return isReached() ? nil : "waiting is not enough"
   }
 
   /// Types the commands in the printed advice, and checks that they reach the goal.
   static func typing(_ answer: WhyNot, in start: Run) -> String? {
-    guard let line = answer.lines.first(where: { $0.hasPrefix("Run `") || $0.hasPrefix("Or run `") }) else {
+    guard let line = answer.lines.first(where: { $0.hasPrefix("Run `") }) else {
       let isPending = !answer.hasHappened && !answer.isImpossible
-      return isPending && (!answer.ways.isEmpty || answer.ticks != nil || answer.remedy != nil) ? "a way exists, but no commands" : nil
+      return isPending && answer.ticks != nil ? "a way exists, but no commands" : nil
     }
     var run = start
     for (position, command) in line.split(separator: "`").enumerated() where position % 2 == 1 {
@@ -103,19 +95,6 @@ struct AnswerWitness {
         let current = [leading?.entry(at: index), before.commits[index]?.entry].compactMap { $0 }
         if current.allSatisfy({ $0.data == entry.data }) { return EntryValue(entry).phrase }
       }
-    }
-    return nil
-  }
-
-  /// If the answer claims that a proposal would not commit on the fast track, checks the claim by proposing at each running node.
-  private static func falseMissingFastQuorum(_ answer: WhyNot, _ run: Run) -> String? {
-    guard answer.subject == .fastTrack, answer.headline.contains(". However, ") else { return nil }
-    for node in run.cluster.nodes where node.isAlive {
-      var after = run
-      after.apply(.propose(node: node.id, value: "new"))
-      deliverAll(&after)
-      let record = after.cluster.commits.records.first { $0.tag == "new" }
-      if record?.track == .fast { return "a value of \(nodeName(node.id)) is committed fast" }
     }
     return nil
   }
@@ -175,7 +154,7 @@ struct AnswerWitness {
       guard let leader, let follower = cluster.node(node) else { return false }
       if node == leader.id { return true }
       let known = leader.raft?.replica.tracker.progress[node]?.match ?? 0
-      return min(follower.disk.lastIndex(), known) >= leader.disk.lastIndex()
+      return min(follower.disk.lastIndex(), known) >= leader.lastLogIndex
         && follower.isAlive && follower.application.appliedIndex >= leader.raft?.knownCommit ?? 0
     }
   }

@@ -8,12 +8,12 @@ import Testing
 
 @Suite("A why-not answer leads with the cause") struct CauseTests {
   private static let examples: [(cluster: String, lines: String, subject: GoalSubject, phrases: [String])] = [
-    ("classic prevote", "crash 1; latency 2-3 1200; play 300", .elect(2), ["takes 1200 ms", "a round trip outlasts the election timeout"]),
+    ("classic prevote", "crash 1; latency 2-3 1200; play 300", .elect(2), ["takes 1200 ms"]),
     (
-      "classic prevote", "latency 1-2 9000; latency 2-3 9000; propose 1 x; play 30", .elect(2), ["could catch up, and then win an election"]
+      "classic prevote", "latency 1-2 9000; latency 2-3 9000; propose 1 x; play 30", .elect(2), ["S1 and S2 takes 9000 ms"]
     ),
-    ("tuned", "block 1>all MsgApp; propose 1 a; play 60", .fastTrack, ["blocks MsgApp", "could commit on the fast track"]),
-    ("tuned", "crash 3; joint add 4 add 5 auto; transfer 3; play 150; restart 3; play 300", .fastTrack, ["transfer", "Run `leave`"]),
+    ("tuned", "block 1>all MsgApp; propose 1 a; play 60", .fastTrack, ["blocks MsgApp", "did not commit fast"]),
+    ("tuned", "crash 3; joint add 4 add 5 auto; transfer 3; play 150; restart 3; play 300", .fastTrack, ["is joint", "Run `leave`"]),
     (
       "eager avoid-stalls votes-by-id merge-messages",
       "propose 2 x; drop 2>1 MsgFastProp; deliver 2>1 MsgFastVote; hold 1>2; deliver 2>3; deliver 3>1", .commit(index: 2, content: nil),

@@ -86,15 +86,15 @@ import Testing
 
   @Test("A voter with a stalled disk is not expected to grant its vote") func stalledVoter() throws {
     let claims = try Self.run("nodes=3 classic slow-disks", "stall 3 on").whyNot(.elect(2)).claims.map(\.predicted)
-    let granting: [NodeID] = claims.compactMap { if case .wouldRespond(let node, .grants, _) = $0 { node } else { nil } }
+    let granting: [NodeID] = claims.compactMap { if case .wouldVote(let node, let vote) = $0, vote.refusal == nil { node } else { nil } }
     #expect(granting == [1])
   }
 
   @Test("A lease that has not begun is not given as a present reason") func laterLease() throws {
     let lines = "transfer 2; deliver 1>2; deliver all MsgVote"
     let claims = try Self.run("nodes=3 classic checkquorum", lines).whyNot(.elect(3)).claims.map(\.predicted)
-    #expect(!claims.contains { if case .wouldRespond(_, .refuses(_, _, .leaseNotExpired, _, _), _) = $0 { true } else { false } })
-    #expect(claims.contains { if case .wouldRespondLater(2, .refuses(_, _, .leaseNotExpired, _, _)) = $0 { true } else { false } })
+    #expect(!claims.contains { if case .lease(2, _, _) = $0 { true } else { false } })
+    #expect(claims.contains { if case .wouldVote(2, let vote) = $0 { vote.refusal?.rule == .leaderLease } else { false } })
   }
 
   @Test("Split votes no longer ask for a fast quorum") func split() throws {

@@ -21,13 +21,6 @@ import Testing
     let count = try #require(Quorum.acknowledgements(index: 2).counts(at: 1, in: cluster).first)
     var inflated = count
     inflated.counted = [1, 2]
-    let entry = try #require(cluster.node(1)?.logEntry(at: 2))
-    let goal = Goal(subject: .commit(index: 2, content: nil), expected: entry)
-    let way = try #require(run.whyNot(goal.subject).ways.first)
-    var shortened = way
-    shortened.steps[0].includesCascade = false
-    let lag = Goal(subject: .lag(3))
-    let remedy = try #require(run.whyNot(lag.subject).remedy)
     let pairs: [(right: Claim, wrong: Claim)] = [
       (.fault(fault: .down(3)), .fault(fault: .down(2))),
       (.inFlight(message: toS2), .inFlight(message: renumbered)),
@@ -40,25 +33,17 @@ import Testing
       ),
       (.leads(node: 1, term: 1), .noLeader),
       (.votedFor(node: 2, candidate: 1, term: 1), .higherTerm(node: 2, term: 2, than: 1)),
-      (.wouldCommit(entry: entry, commits: true), .wouldCommit(entry: entry, commits: false)),
-      (
-        .wouldCount(node: 2, receiver: 1, quorum: .acknowledgements(index: 2)),
-        .wouldCount(node: 3, receiver: 1, quorum: .acknowledgements(index: 2))
-      ),
       (
         .after(inputs: [.campaign(2)], claim: .wouldWin(candidates: [2], winner: nil)),
         .after(inputs: [.campaign(2)], claim: .wouldWin(candidates: [2], winner: 2))
       ),
-      (.enough(goal: goal, opening: [], way: way), .enough(goal: goal, opening: [], way: shortened)),
-      (.notEnough(goal: lag, opening: []), .notEnough(goal: goal, opening: [])),
-      (.remedy(goal: lag, remedy: remedy), .remedy(goal: lag, remedy: Remedy(faults: [], actions: [], outcome: remedy.outcome))),
     ]
     for (right, wrong) in pairs {
       #expect(right.holds(in: cluster), "\(right)")
       #expect(!wrong.holds(in: cluster), "\(wrong)")
     }
     let wrong: [Claim] = [
-      .lastLeaderDown(node: 1, term: 1), .noLeaderToFollow(node: 2), .unknownToRunningNodes(index: 1), .wouldDropProposal(leader: 1),
+      .lastLeaderDown(node: 1, term: 1), .unknownToRunningNodes(index: 1), .wouldDropProposal(leader: 1),
       .replyMissing(node: 2, receiver: 1, quorum: .acknowledgements(index: 2)), .commitUnknown(node: 2, leader: 1, index: 1),
       .learnerNotCounted(node: 2, leader: 1, index: 1), .needsSnapshot(node: 2, leader: 1, compacted: 0),
     ]
@@ -96,12 +81,11 @@ import Testing
       try Self.run("nodes=3 classic", "campaign 1; settle; propose 2 x").openQuestions(about: 1).first == .commit(index: 2, content: nil))
   }
 
-  /// Applies the remedy that `answer` suggests, as a user would. Returns a description of what went wrong, or nil if nothing did.
+  /// Says what is wrong with an answer that is stuck, or whose advice undoes a fault that it does not name.
   static func incompleteness(of answer: WhyNot, in start: Run) -> String? {
-    guard !answer.hasHappened, !answer.isImpossible, answer.ways.isEmpty, answer.wait == nil || answer.remedy != nil else { return nil }
+    guard !answer.hasHappened, !answer.isImpossible else { return nil }
     guard let remedy = answer.remedy else {
-      // No remedy is expected for a pending read on a node that is scheduled to crash. The only fix for a scheduled crash restarts the
-      // node, which loses the read.
+      // The only fix for a scheduled crash restarts the node, which loses its read.
       if case .read(let number) = answer.subject, let node = start.cluster.pendingRead(number)?.node,
         answer.claims.contains(.fault(fault: .armedCrash(node)))
       {
@@ -109,22 +93,6 @@ import Testing
       }
       return "it is stuck, and no remedy is named (faults: \(start.cluster.faults))"
     }
-    if let fault = remedy.faults.first(where: { !answer.claims.contains(.fault(fault: $0)) }) { return "\(fault) is not named" }
-    var run = start
-    for input in remedy.faults.flatMap(\.fix) { run.apply(input) }
-    for (pause, action) in zip(remedy.pauses, remedy.actions) {
-      for _ in 0..<pause {
-        AnswerWitness.deliverAll(&run)
-        run.apply(.tick(nil))
-      }
-      if pause > 0 { AnswerWitness.deliverAll(&run) }
-      run.apply(action)
-    }
-    for _ in 0..<70 {
-      AnswerWitness.deliverAll(&run)
-      if AnswerWitness.hasHappened(answer.subject, in: run.cluster) { return nil }
-      run.apply(.tick(nil))
-    }
-    return "the remedy does not help"
+    return remedy.faults.first { !answer.claims.compactMap(\.namedFault).contains($0) }.map { "\($0) is not named" }
   }
 }

@@ -44,8 +44,7 @@ import Testing
     #expect(!answer.lines.contains { $0.hasSuffix("enough") || $0.contains("fast") })
     // Check that the suggested solution really commits the entry.
     var after = try run("nodes=3 classic message=0", figure8)
-    let way = try #require(answer.ways.first)
-    after.applySteps(way)
+    for input in try #require(answer.advice).inputs { after.apply(input) }
     #expect(after.cluster.commits[2]?.tag == "x" && after.cluster.commits[3] != nil)
   }
 

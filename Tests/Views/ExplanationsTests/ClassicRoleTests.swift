@@ -33,9 +33,7 @@ import Testing
   {
     let story = try Story("nodes=4 classic", "campaign 1\ndeliver 1>2 MsgVote")
     let possible = story.run.whyNot(.elect(4))
-    #expect(
-      possible.headline.contains(
-        "After `campaign 4`, S4 cannot win term 1: S1 and S2 are no longer free to vote for it"))
+    #expect(possible.headline.contains("After `campaign 4`, S4 would not win") && possible.details.contains("S2 voted for S1 in term 1"))
     let free = try Story("nodes=3 classic", "").run.whyNot(.elect(3))
     #expect(free.advice?.commands.first == "campaign 3")
     #expect(free.obstacles.first?.text.hasPrefix("would grant S3 its vote") == true)
@@ -77,10 +75,9 @@ import Testing
     let answer = story.run.whyNot(.elect(1))
     #expect(
       answer.headline
-        == "S1 is not the leader. It has started an election. It cannot win term 1: S2 and S4 are no longer free to vote for it."
+        == "S1 is not the leader. It has started an election. It would not win if delivery continued in order."
     )
-    // Campaigning again starts a new term, in which no node has voted yet.
-    #expect(answer.opening == [.campaign(1)] && answer.ways.count == 3)
+    #expect(answer.advice?.outcome == "S1 is elected")
   }
 
   @Test("Split votes among three candidates, and between two halves of six nodes", arguments: [(3, "1 vote"), (6, "3 votes")]) func ties(

@@ -33,24 +33,24 @@ import Testing
       "after waiting 2 ticks. It has 1 vote, but only by ID, and has received no value"),
     Case(
       "nodes=3 classic slow-disks", stalled, "not lag 3",
-      "S3 has not caught up. It has not written ‘k=a’ at index 2 to disk yet (1 write queued). It has a stalled disk"),
+      "S3 has not written ‘k=a’ at index 2 to disk yet (1 write queued). It has a stalled disk"),
     Case("nodes=3 classic", "lie 3; propose 1 x; settle; crash 3; restart 3", "not lag", "S3 has not caught up"),
     Case(
       "nodes=7 seed=22 fast bound-proposals prevote", "contend 6 i 7 j; step 4; crash 6; restart 6; step 4", "not elect 4",
       "give up its campaign"),
-    Case("nodes=3 classic slow-disks", stalled + "; crash 3; restart 3", "not lag 3", "because it crashed in event", "reached its disk"),
+    Case("nodes=3 classic slow-disks", stalled + "; crash 3; restart 3", "not lag 3", "although S1 has sent it"),
     Case(
-      "nodes=3 classic drop-when-down", "crash 3; propose 1 x; restart 3", "not lag 3", "the append that carried it was lost in event 16"),
+      "nodes=3 classic drop-when-down", "crash 3; propose 1 x; restart 3", "not lag 3", "although S1 has sent it"),
     Case(
       "nodes=3 classic", "propose 1 a; drop 1>3; propose 1 b; deliver 1>3; drop 3>1; propose 1 c", "not commit 3",
-      "S3 is missing entry 2, because the append that carried it was lost in event 15"),
+      "S3 is missing entry 2, although S1 has sent it"),
     Case("nodes=3 classic", "cut 1 3", "not commit 2", "No proposal for that index is under way.", "Run `propose 1 new`,"),
     Case(
       "nodes=3 classic", "cut 2>1; propose 2 x; tick", "not commit 2", "The link from S2 to S1 is cut",
       "Run `reconnect 2>1`, `propose 2 x` and"),
     Case(
       "nodes=3 fast", "remove 3; settle; propose 3 x; play 300", "not commit 4",
-      "‘x’ is at S3, which proposed it for index 3. ‘x’ is stranded: S3 is not a member"),
+      "‘x’ is stranded: S3 is not a member"),
     Case("nodes=3 fast", "remove 3; settle; propose 3 x", "", "S3 self-approves ‘x’ at index 3 and reports it to the leader"),
     Case(
       "nodes=3 fast", "joint add 4 remove 3 explicit; settle; propose 2 x", "",
@@ -60,7 +60,7 @@ import Testing
     Case(
       "nodes=4 seed=92 fast votes-by-id prevote",
       "crash 3; propose 1 a; step 9; propose 2 b; step 2; propose 2 c; propose 4 d; step 7; propose 2 e; remove 2; step 28", "not commit",
-      "‘e’ has lost its index to another value, and S2 keeps it for another attempt. ‘e’ is stranded: S2 is removed"),
+      "‘e’ is stranded: S2 is removed"),
     Case("nodes=3 fast", "isolate 3; propose 1 x; settle", "not lag 3", "It is missing leader-approved entry 2."),
     Case("nodes=3 fast", "crash 1", "not fast", "Then the fast track opens at S3, but faults leave too few voters for a fast commit."),
     Case("nodes=3 classic", "propose 1 x; drop all; crash 1; campaign 2; step 2", "not commit 2", "Then a no-op commits at index 2"),
@@ -96,18 +96,6 @@ import Testing
       let answer = run.whyNot(.commit(index: run.cluster.commits.lastIndex + 1, content: nil))
       #expect(AnswerWitness.typing(answer, in: run) == nil, "event \(event)")
     }
-  }
-
-  @Test("Every waiting proposal and read is named, with what holds it up") func waiting() throws {
-    let run = try Self.run("nodes=3 classic", "cut 2>1; propose 1 a; propose 1 b; propose 2 c; read 1 k")
-    #expect(
-      run.waitingRequests(countMax: 9).texts == [
-        "‘a’ at S1 is waiting.",
-        "‘b’ at S1 is waiting.",
-        "‘c’ at S2 is waiting: it cannot reach the leader: S2 is cut off from S1.",
-        "The read of ‘k’ at S1 is waiting.",
-      ])
-    #expect(run.waitingRequests(countMax: 1).omittedCount == 3)
   }
 
   @Test(

@@ -45,7 +45,7 @@ import Testing
   private static let third: GoalSubject = .commit(index: 3, content: nil)
   private static let questions: [(cluster: String, lines: String, subject: GoalSubject, text: String)] = [
     ("nodes=5 direct", appended, second, "Acknowledgements at S3, for a direct commit: 2 of the 3 needed (S1 and S3)"),
-    ("nodes=5 direct", appended + "; crash 1", second, "Or run `deliver "),
+    ("nodes=5 direct", appended + "; crash 1", second, "Waiting is enough"),
     ("nodes=5 direct", appended + "; drop all to 3; deliver all to 1", second, "copies are not resent"),
     ("nodes=5 direct", acknowledged, second, "committed index 2 directly"),
     (
@@ -53,7 +53,7 @@ import Testing
     ),
     ("nodes=5 direct", "configure 3 direct=off; crash 3; restart 3; tick; settle; " + appended, second, "it runs without direct commits"),
     ("nodes=5 direct", read, .read(1), "S1 holds the read until it knows that index 2 is committed"),
-    ("nodes=3 tuned direct", held, third, "S1 holds its handover"),
+    ("nodes=3 tuned direct", held, third, "S1 holds it until a leader can take it"),
     ("nodes=3 tuned", transfer, .commit(index: 4, content: nil), "The setting `direct` prevents that: a node holds a handover"),
     ("nodes=3 tuned", compaction, third, "The setting `direct` prevents that: the proposer waits"),
     ("nodes=3 tuned prevote", "isolate 2; propose 2 x; play 300", second, "a proposal expires after two election timeouts"),

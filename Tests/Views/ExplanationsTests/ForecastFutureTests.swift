@@ -94,7 +94,7 @@ import Testing
   /// What `W` says about the entries at the first index that no running node knows to be committed.
   private func fates(in run: Run) -> [(entry: Entry, text: String)] {
     let index = (run.cluster.nodes.filter(\.isAlive).map(\.knownCommit).max() ?? 0) + 1
-    return CommitQuestion(cluster: run.cluster, index: index, content: nil).fates(at: index).compactMap { claim in
+    return CommitQuestion(index: index, content: nil, in: run).fates.compactMap { claim in
       guard case .fate(let entry, let fate, let leader) = claim else { return nil }
       return (entry, Wording.verdict(on: entry, fate, undecidedLeader: leader))
     }

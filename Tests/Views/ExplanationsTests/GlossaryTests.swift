@@ -1,13 +1,17 @@
 import Explanations
 import Raft
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Glossary") struct GlossaryTests {
-  @Test func knowsEveryKindOfMessageAndTheWordsOfTheSpecification() {
-    let words = [
-      "fast path", "speculative", "side buffer", "InsertedBySelf", "sparseAppend", "EnableFastPath", "possibleEntries", "tryDecideAt",
-    ]
+  @Test func knowsEveryKindOfMessageAndTheWordsOfTheSpecification() throws {
+    let rows = try SourceTree.text("Sources/Library/Raft/Raft.docc/FastRaftNames.md").split(separator: "\n").filter { $0.hasPrefix("| ") }
+    let cells = rows.dropFirst(2).map { $0.dropFirst(2).split(separator: " |")[0].replacing("`", with: "") }
+    let words = cells.flatMap { $0.split(separator: ", ") }.filter { !$0.hasPrefix("and ") }.map {
+      String($0).replacing(#/^the /#, with: "")
+    }
+    #expect(words.contains("sparseAppend"))
     for name in words + MessageKind.allCases.map({ "\($0)" }) { #expect(Glossary.entry(for: name) != nil, "\(name)") }
   }
 

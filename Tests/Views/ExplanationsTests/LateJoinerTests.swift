@@ -30,14 +30,12 @@ import Testing
     let answer = story.run.whyNot(.lag(4))
     #expect(
       answer.headline
-        == "S4 has not caught up. It is missing entries 1–3. S1 cannot send its snapshot at index 2, which does not list S4 as a member.")
+        == "S4 has not caught up. It is missing entries 1–3. The snapshot on S1's disk, at index 2, does not list S4 as a member.")
     #expect(
       answer.needs.map(\.text) == [
         "S4 needs a snapshot, because S1 has compacted its log up to index 2"
       ])
-    #expect(
-      answer.obstacles.first?.text == "has a newer snapshot at index 3, but cannot use it until the commit index on its disk reaches 3")
-    #expect(answer.opening == [.persist(1), .tick(1)] && answer.rule == .snapshots)
+    #expect(answer.rule == .snapshots)
     try expectSnapshot(answer, in: story.run)
   }
 
@@ -48,22 +46,19 @@ import Testing
     #expect(
       answer.needs.map(\.text) == ["S4 needs a snapshot, because S1 has compacted its log up to index 2"]
         && !answer.obstacles.contains { $0.node == 1 })
-    #expect(answer.opening == [.tick(1)])
     try expectSnapshot(answer, in: story.run)
   }
 
   @Test("is blocked by the leader's stalled disk") func leaderStalled() throws {
     let story = try Story("nodes=3 classic slow-disks", joined + "\nstall 1 on")
     let answer = story.run.whyNot(.lag(4))
-    #expect(answer.obstacles.first?.text.hasSuffix("reaches 3. It has a stalled disk (fix: `stall 1 off`)") == true)
-    #expect(answer.ways.isEmpty && answer.opening.isEmpty)
+    #expect(answer.obstacles.first?.text == "has a stalled disk (fix: `stall 1 off`)" && answer.advice?.commands.first == "stall 1 off")
   }
 
-  /// Follows the first suggested solution, and checks that the new member catches up from a snapshot.
+  /// Follows the advice, and checks that the new member catches up from a snapshot.
   private func expectSnapshot(_ answer: WhyNot, in start: Run) throws {
     var run = start
-    for input in answer.opening { run.apply(input) }
-    run.applySteps(try #require(answer.ways.first))
+    for input in try #require(answer.advice).inputs { run.apply(input) }
     #expect(run.whyNot(.lag(4)).hasHappened && run.cluster.node(4)?.raft?.replica.log.firstIndex ?? 0 > 1)
   }
 }

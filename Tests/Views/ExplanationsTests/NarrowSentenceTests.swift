@@ -15,36 +15,22 @@ import Testing
   @Test(
     "The reason for no fast commit is the one that applies",
     arguments: [
-      ("nodes=3 fast", "propose 1 g", Claim.noFastCommit(leader: 1, voters: [2], needed: 3, hindrance: .lostIndex(2, proposer: 2))),
-      ("nodes=3 fast yields", "", .noFastCommit(leader: 1, voters: [1], needed: 3, hindrance: .classicTrack)),
-      ("nodes=1 fast", "", .noFastCommit(leader: 1, voters: [1], needed: 1, hindrance: .classicTrack)),
-      ("nodes=3 fast", "crash 3", .noFastCommit(leader: 1, voters: [1, 2], needed: 3, hindrance: .missingVotes(proposer: 2))),
-      ("nodes=1 fast eager learners=1", "", .noFastCommit(leader: 1, voters: [1], needed: 1, hindrance: .soleVoter)),
-      ("nodes=3 fast", "campaign 2", .noFastCommit(leader: 1, voters: [1, 3], needed: 3, hindrance: .leaderChanges)),
+      ("nodes=3 fast yields", "", "first proposal"),
+      ("nodes=1 fast", "", "it was proposed at the leader"),
+      ("nodes=3 fast", "crash 3", "fast needs 3 votes; S3 was down"),
     ])
-  func noFastCommit(cluster: String, lines: String, claim: Claim) throws {
+  func noFastCommit(cluster: String, lines: String, reason: String) throws {
     let run = try Self.run(cluster, lines)
-    #expect(run.whyNot(.fastTrack).claims.dropFirst().first == claim && claim.holds(in: run.cluster))
-  }
-
-  @Test("A node that would avoid the fast track, or keep another value, says why") func unrecordedReasons() throws {
-    let lagging = try Self.run("nodes=3 fast tuned", "isolate 1; tick 3")
-    #expect(lagging.whyNot(.fastTrack).claims.contains(.wouldForward(node: 2, hasStaleSlots: false)))
-    #expect(!Claim.wouldForward(node: 2, hasStaleSlots: true).holds(in: lagging.cluster))
-    #expect(try !Claim.wouldForward(node: 2, hasStaleSlots: false).holds(in: Self.run("nodes=3 fast tuned").cluster))
-
-    let taken = try Self.run("nodes=3 fast", "propose 3 x; drop all; crash 3; restart 3; cut 3>1")
-    let refusal = Claim.wouldRespond(node: 3, verdict: .keepsSlot(index: 2), overtaking: nil)
-    #expect(taken.whyNot(.fastTrack).claims.map(\.predicted).contains(refusal))
+    let answer = run.whyNot(.fastTrack)
+    #expect(answer.mainCauses.first?.contains(reason) == true && answer.claims.allSatisfy { $0.holds(in: run.cluster) }, "\(answer.lines)")
   }
 
   @Test("A stale self-approved entry is not called a missing vote") func staleSlot() throws {
     let fresh = try Self.run("nodes=5 fast bound-proposals", "propose 3 x; drop all")
     let stale = try Self.run("nodes=5 fast bound-proposals", "propose 3 x; drop all; crash 3; restart 3")
     let missing = Claim.replyMissing(node: 3, receiver: 1, quorum: .fastVotes(index: 2))
-    let expired = Claim.staleSlot(node: 3, index: 2, value: .text("x"))
-    #expect(missing.holds(in: fresh.cluster) && !expired.holds(in: fresh.cluster))
-    #expect(!missing.holds(in: stale.cluster) && stale.whyNot(.commit(index: 2, content: nil)).claims.contains(expired))
+    #expect(fresh.whyNot(.commit(index: 2, content: nil)).claims.contains(missing))
+    #expect(!stale.whyNot(.commit(index: 2, content: nil)).claims.contains(missing))
   }
 
   @Test(
@@ -55,7 +41,7 @@ import Testing
       ("nodes=3 fast", "campaign 2; settle; crash 1", [.fault(fault: .down(1)), .caughtUp(node: 1, leader: 2, last: 2)]),
       (
         "nodes=3 fast", "campaign 2; settle; propose 2 x; deliver 2>3; crash 2",
-        [.noLeaderToFollow(node: 1), .lastLeaderDown(node: 2, term: 2)]
+        [.noLeader, .lastLeaderDown(node: 2, term: 2)]
       ),
     ])
   func lag(cluster: String, lines: String, claims: [Claim]) throws {
@@ -73,7 +59,7 @@ import Testing
   @Test("A value keeps its name if its proposer crashes before writing it") func unwrittenValue() throws {
     let run = try Self.run("nodes=3 fast tuned", "crash 3 before write; propose 3 q")
     #expect(run.lines(of: run.cursor).prefix(3).map { $0.plainText.contains("‘q’") } == [true, true, true])
-    #expect(run.whyNot(.lag(3)).advice?.text == "Run `restart 3`. Then S3 is running again, and is up to date with S1.")
+    #expect(run.whyNot(.lag(3)).advice?.text == "Run `restart 3`. Then S3 catches up with S1 through index 1.")
   }
 
   @Test("A count of pre-votes is followed by the pre-votes that would be granted") func preVotes() throws {
@@ -83,7 +69,7 @@ import Testing
 
   @Test("The fast track is not said to open while fast proposals are off") func switchedOff() throws {
     let answer = try Story("nodes=3 fast", "campaign 1\nstep 3\nfast off").run.whyNot(.fastTrack)
-    #expect(answer.claims.contains(.fastProposalsOff) && answer.ways.first?.result.areFastProposalsOff == true)
+    #expect(answer.claims.contains(.fastProposalsOff) && answer.advice?.result.areFastProposalsOff == true)
   }
 
   @Test("An entry that an earlier leader replaces is not at risk from the node that is elected") func superseded() throws {

@@ -106,6 +106,6 @@ import Testing
       "nodes=3 classic",
       "campaign 1\nsettle\npropose 1 a\ndeliver 1>3\nhold 3>1\nsettle\nremove 3\nsettle\ncrash 3\nwipe 3\nadd 3\nsettle\nrelease all\n"
         + "deliver all from 3\nrestart 3\nplay 50")
-    #expect(story.run.whyNot(.lag(3)).headline.contains("after it had been removed and added again"))
+    #expect(story.run.whyNot(.lag(3)).headline.contains("it acknowledged index 2 to S1, but its log now ends at index 0"))
   }
 }

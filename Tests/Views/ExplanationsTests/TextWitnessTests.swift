@@ -62,7 +62,7 @@ import Testing
     for name in ["accepted", "leaders", "nothing more"] + (kind == .fast ? ["decisions", "votes", "applied"] : []) {
       #expect(witness.counts[name, default: 0] > 0, "\(name)")
     }
-    #expect(answers.ways > 0 && answers.none > 0, "\(answers)")
+    #expect(answers.ways > 0, "\(answers)")
   }
 
   /// Checks that the event log shows an outcome for every request, and that every delivery has an explanation.
@@ -100,14 +100,13 @@ import Testing
   private func objection(toAnswerIn run: Run, _ answers: inout (ways: Int, none: Int)) -> String? {
     let index = run.cluster.commits.lastIndex + 1
     let answer = run.whyNot(.commit(index: index, content: nil))
-    for way in answer.ways.prefix(4) {
+    if let advice = answer.advice {
       answers.ways += 1
-      var after = run
-      for input in answer.opening { after.apply(input) }
-      after.applySteps(way)
-      if after.cluster.commits[index] == nil { return "\(way.text(using: .etcd)) does not commit \(index)" }
+      var after = run.cluster
+      for input in advice.inputs { after.apply(input) }
+      return after.commits[index] == nil ? "\(advice.text) does not commit \(index)" : nil
     }
-    guard answer.ways.isEmpty, answer.isComplete, !answer.hasHappened else { return nil }
+    guard answer.isComplete, !answer.hasHappened else { return nil }
     answers.none += 1
     let stepCount = Seeds.count(usual: 1) > 1 ? 3 : 2
     return Schedules.committing(index, from: run.cluster, steps: stepCount).map { "\($0) commits \(index), and nothing is named" }

@@ -24,17 +24,4 @@ import Testing
     while story.run.cluster.leader == nil { try story.perform("step") }
     #expect(patient == story.run.cluster.leaderIDs)
   }
-
-  @Test func aSnapshotAndACommitWaitForEachOther() throws {
-    let lines = """
-      campaign 1; settle; snapshot 1; compact 1; apply 1 off; add 2; propose 1 x; persist 1; persist 1; apply 1 on
-      crash 1; restart 1; play 300
-      """
-    for subject in [GoalSubject.commit(index: 4, content: nil), .lag(2), .fastTrack] {
-      let headline = try answer("nodes=1 tuned slow-disks", lines, subject).headline
-      #expect(headline.contains("A snapshot and a commit wait for each other: S2 needs S1's snapshot at index 3"), "\(headline)")
-    }
-    let classic = try answer("nodes=1 classic slow-disks", lines, .commit(index: 5, content: nil))
-    #expect(!classic.headline.contains("wait for each other"))
-  }
 }

@@ -8,13 +8,13 @@ extension WhyNotEndTests {
     // The "why not" answer prefers a leadership transfer to a campaign, because a campaign could overwrite entries.
     Case(
       lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
-      present: ["MsgApp #13 (S1→S2) and all resulting messages: S2 is elected"], absent: ["campaign 2", "could overwrite"]),
+      present: ["Waiting is enough"], absent: ["campaign 2", "could overwrite"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; propose 1 x; transfer 2", subject: .elect(2),
       present: ["S1 is transferring leadership to S2"],
       absent: ["campaign 2"]),
     Case(
-      lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2), isPossible: false,
+      lines: "campaign 1; settle; propose 1 x; transfer 2; drop all", subject: .elect(2),
       present: ["Waiting is enough.", "Then S2 is elected."], absent: ["campaign 2"]),
     // If the node must start an election to become leader, the "why not" answer warns about entries that it lacks and could overwrite.
     Case(
@@ -27,20 +27,20 @@ extension WhyNotEndTests {
   private static let oldLeaders = [
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; propose 1 y; campaign 2; settle; crash 2; heal", subject: .lag(1),
-      isPossible: false, present: ["is a stale leader, because S2 and S3 have moved past term 1"],
+      present: ["is a stale leader, because S2 and S3 have moved past term 1"],
       absent: ["is the leader"]),
     Case(
       lines: "campaign 1; settle; isolate 1; propose 1 x; propose 1 y; campaign 2; settle; crash 2; heal",
-      subject: .commit(index: 3, content: nil), isPossible: false, present: ["is a stale leader", "instead of ‘y’"],
+      subject: .commit(index: 3, content: nil), present: ["is a stale leader", "instead of ‘y’"],
       absent: ["needed", "The leader,"]),
     Case(
-      lines: "campaign 1; settle; isolate 1; propose 1 x; campaign 2; settle; crash 2; crash 3; heal", subject: .lag(2), isPossible: false,
+      lines: "campaign 1; settle; isolate 1; propose 1 x; campaign 2; settle; crash 2; crash 3; heal", subject: .lag(2),
       present: ["is a stale leader"], absent: ["conflict"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; heal", subject: .fastTrack,
-      isPossible: false, present: ["is a stale leader"], absent: ["only those from", "would reach the leader and count", "is open"]),
+      present: ["is a stale leader"], absent: ["only those from", "missed the fast track", "is open"]),
     Case(
-      lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1), isPossible: false,
+      lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1),
       present: ["needs a quorum to confirm that it is still the leader", "S2 and S3 have moved past term 1"]),
     // A leader that can still reach a quorum is treated as the leader, even if an isolated node has a higher term.
     Case(
@@ -49,12 +49,12 @@ extension WhyNotEndTests {
     // An entry in a deposed leader's log cannot commit.
     Case(
       lines: "campaign 1; settle; propose 1 x; drop all; crash 1; campaign 2; settle; restart 1", subject: .commit(index: 3, content: nil),
-      isPossible: false, present: ["‘x’, proposed in event 14, is at index 2 in a part of S1's log that conflicts"],
+      present: ["‘x’, proposed in event 14, is lost: index 2 went to S2's no-op"],
       absent: ["in no log"]),
     Case(
       lines: "campaign 1; settle; propose 1 w; propose 1 x; drop all; crash 1; campaign 2; settle; crash 2; restart 1",
-      subject: .commit(index: 4, content: nil), isPossible: false,
-      present: ["is at index 3 in a part of S1's log that conflicts"], absent: ["in no log"]),
+      subject: .commit(index: 4, content: nil),
+      present: ["S2, which led term 2, is down"], absent: ["in no log"]),
   ]
 
   private static let changes = [
@@ -62,31 +62,31 @@ extension WhyNotEndTests {
       lines: "campaign 1; settle; add 4", subject: .lag(4),
       present: [
         "S4 is not a member of S1's configuration. Index 2, the membership change ‘add S4’, is not committed yet",
-        "MsgApp #13 (S1→S2) and all resulting messages",
+        "Waiting is enough",
       ]),
     Case(
-      lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
+      lines: "campaign 1; settle; add 4", subject: .elect(4),
       present: ["is not a member of the cluster", "Index 2, the membership change ‘add S4’"]),
     Case(
-      cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; add 4", subject: .elect(4), isPossible: false,
+      cluster: "nodes=3 classic learners=1", lines: "campaign 1; settle; add 4", subject: .elect(4),
       present: ["is a learner, and only voters can be elected", "Index 2, the membership change ‘add S4’"]),
     Case(
-      cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; apply 1 off; add 4; settle", subject: .lag(4), isPossible: false,
+      cluster: "nodes=3 classic slow-disks", lines: "campaign 1; settle; apply 1 off; add 4; settle", subject: .lag(4),
       present: ["is committed, but S1 has not applied it yet", "`apply 1 on`"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5", subject: .lag(5),
       present: ["the membership change ‘add S4, add S5’", "S5 catches up"]),
     Case(
-      lines: "campaign 1; settle; propose 1 x; remove 3", subject: .lag(3), isPossible: false,
+      lines: "campaign 1; settle; propose 1 x; remove 3", subject: .lag(3),
       present: ["Index 3, the membership change ‘remove S3’, is not committed yet"]),
     // A pending membership change at a lower index alters the quorum, and the answer must say so.
     Case(
       lines: "campaign 1; settle; add 4; propose 1 x", subject: .commit(index: 3, content: nil),
-      present: ["1 of the 2 needed (S1)", "Once that change is applied, a commit needs a majority of S1, S2, S3 and S4"]),
+      present: ["1 of the 2 needed (S1)", "the membership change ‘add S4’, is not committed yet"]),
     Case(
       lines: "campaign 1; settle; joint add 4 add 5 explicit; propose 1 x", subject: .commit(index: 3, content: nil),
-      present: ["a majority of S1, S2, S3, S4 and S5, and a majority of S1, S2 and S3"]),
+      present: ["the membership change ‘add S4, add S5’, is not committed yet"]),
     Case(
-      lines: "campaign 1; settle; learner 4; propose 1 x", subject: .commit(index: 3, content: nil), absent: ["Once that change"]),
+      lines: "campaign 1; settle; learner 4; propose 1 x", subject: .commit(index: 3, content: nil), absent: ["the membership change"]),
   ]
 }

@@ -15,12 +15,11 @@ import Testing
 
   private func text(_ answer: WhyNot) -> String { answer.lines.joined(separator: "\n") }
 
-  /// Follows the first suggested solution, and returns whether it reaches the goal.
+  /// Follows the advice, and returns whether it reaches the goal.
   private func works(_ setup: String, _ lines: String, _ subject: GoalSubject) throws -> Bool {
     var run = try Story(setup, lines.replacingOccurrences(of: "; ", with: "\n")).run
     let answer = run.whyNot(subject)
-    for input in answer.opening { run.apply(input) }
-    run.applySteps(try #require(answer.ways.first, "\(answer.lines)"))
+    for command in try #require(answer.advice, "\(answer.lines)").commands { try run.perform(line: command) }
     return run.whyNot(subject).hasHappened
   }
 
@@ -31,15 +30,15 @@ import Testing
   @Test("A stalled disk is named") func stalledDisk() throws {
     let commit = try answer("nodes=3 classic slow-disks", stalled, .commit(index: 2, content: nil))
     #expect(commit.obstacles.contains { $0.node == 2 && $0.text.hasSuffix("has a stalled disk (fix: `stall 2 off`)") })
-    #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).headline.contains("stalled disk"))
+    #expect(try answer("nodes=3 classic slow-disks", stalled, .lag(2)).lines.joined().contains("stalled disk"))
     let elect = try answer("nodes=1 classic slow-disks", "stall 1 on; campaign 1", .elect(1))
-    #expect(elect.ways.isEmpty && elect.obstacles.first?.text.contains("stalled disk") == true, "\(text(elect))")
+    #expect(elect.obstacles.first?.text.contains("stalled disk") == true, "\(text(elect))")
   }
 
   @Test("The only voter's own vote waits for its disk, and that write elects it") func ownVote() throws {
     let elect = try answer("nodes=1 classic slow-disks", "campaign 1", .elect(1))
     #expect(elect.headline.contains("has to write its own vote to disk before it can ask for votes or win"))
-    #expect(elect.lines.contains("Or run `persist 1`. Then S1 is elected."))
+    #expect(elect.lines.contains("Run `persist 1`. Then S1 is elected."))
     #expect(try works("nodes=1 classic slow-disks", "campaign 1", .elect(1)))
     #expect(try works("nodes=1 classic", "", .elect(1)))
   }
@@ -47,7 +46,7 @@ import Testing
   @Test("A solution includes no more disk writes than it needs") func severalWrites() throws {
     let lines = "campaign 1; persist 1; persist 1; propose 1 a; propose 1 b"
     let commit = try answer("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil))
-    #expect(commit.ways.map { $0.steps.map(\.writeCount) } == [[2]], "\(text(commit))")
+    #expect(commit.advice?.commands == ["persist 1", "persist 1"], "\(text(commit))")
     #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 2, content: nil)))
     #expect(try works("nodes=1 classic slow-disks", lines, .commit(index: 3, content: nil)))
   }
@@ -77,17 +76,17 @@ import Testing
 
   // MARK: - Many messages
 
-  @Test("If there are too many sets of messages to try, the search tries delivering all of them", .fullRunOnly, arguments: [3, 5, 9])
+  @Test("Many proposals need only their messages", .fullRunOnly, arguments: [3, 5, 9])
   func manyProposals(nodes: Int) throws {
     let lines = "campaign 1; settle" + "abcdefgh".map { "; propose 1 \($0)" }.joined()
     let commit = try answer("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil))
-    #expect(!commit.ways.isEmpty, "\(text(commit))")
+    #expect(commit.outlook == "Waiting is enough.", "\(text(commit))")
     #expect(try works("nodes=\(nodes) classic", lines, .commit(index: 9, content: nil)))
   }
 
-  @Test("The 70 ways to pick four of eight acknowledgements are advised as one command") func anyOf() throws {
+  @Test("Four of eight acknowledgements are advised as one command") func anyOf() throws {
     let commit = try answer("nodes=9 classic", "campaign 1; settle; propose 1 a", .commit(index: 2, content: nil))
-    #expect(commit.ways.count == 70 && commit.advice?.commands.count == 1)
+    #expect(commit.advice?.commands.count == 1)
   }
 
   @Test("A rejected append or a forwarded proposal can lead to the commit") func followers() throws {
@@ -144,11 +143,11 @@ import Testing
   @Test("A transferee is elected regardless of leases") func transfer() throws {
     let setup = "nodes=3 classic checkquorum"
     let elect = try answer(setup, "campaign 1; settle; transfer 2", .elect(2))
-    #expect(elect.headline.contains("S1 is transferring leadership to S2") && elect.ways.count == 2)
+    #expect(elect.headline.contains("S1 is transferring leadership to S2"))
     #expect(!text(elect).contains("lease"), "\(text(elect))")
     #expect(try works(setup, "campaign 1; settle; transfer 2", .elect(2)))
     let other = try answer(setup, "campaign 1; settle", .elect(2))
-    #expect(text(other).contains("the leader's lease has not expired"), "\(text(other))")
+    #expect(text(other).contains("until S1's lease expires"), "\(text(other))")
   }
 
   @Test("A joint configuration cites the joint quorum rule") func joint() throws {
@@ -178,7 +177,7 @@ import Testing
   @Test("If only a timeout can decide an index, the answer gives the number of ticks") func overdue() throws {
     let commit = try answer(
       "nodes=3 fast", "campaign 1; settle; propose 2 x; drop all MsgFastProp; deliver all MsgFastVote", .commit(index: 2, content: nil))
-    #expect(commit.ways.isEmpty && commit.ticks == 2, "\(text(commit))")
+    #expect(commit.ticks == 2, "\(text(commit))")
   }
 
   @Test("The answer names the command that ends a joint configuration or resumes a paused application") func commands() throws {
@@ -217,7 +216,7 @@ import Testing
 
   @Test("A node that is down has to be restarted first") func down() throws {
     let lag = try answer("nodes=3 classic", "campaign 1; settle; crash 3; propose 1 a; settle", .lag(3))
-    #expect(lag.headline == "S3 has not caught up. It is down (fix: `restart 3`). It is missing entry 2." && lag.ways.isEmpty)
+    #expect(lag.headline == "S3 has not caught up. It is down (fix: `restart 3`). It is missing entry 2.")
   }
 
   @Test("An undeliverable request or an unknown leader keeps a read waiting") func requests() throws {

@@ -99,12 +99,9 @@ import Testing
   }
 
   private mutating func checkWhyNot(in run: Run, _ rows: [RequestResult]) {
-    let waiting = run.waitingRequests(countMax: .max).texts
-    for row in rows {
-      let name = "‘\(row.label.replacing("read ", with: ""))’ at"
-      let text = waiting.first { $0.contains(name) }
-      check("waiting", (text == nil) == (row.isAnswered || row.outcome == .lost), row.text)
-      if let text { check("waiting", agrees(String(text.dropLast()), with: row), "\(text) | \(row.text)") }
+    for (row, record) in zip(rows, run.cluster.requestHistory.records) where !record.isRead && record.commit == nil {
+      let conclusion = Account(of: .request(record.event), in: run).conclusion
+      check("waiting", agrees(String(conclusion.dropLast()), with: row), "\(conclusion) | \(row.text)")
     }
     if rows.allSatisfy(\.isAnswered) { return }
     let statements = run.whyNot(.commit(index: run.cluster.commits.lastIndex + 1, content: nil)).statements

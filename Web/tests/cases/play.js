@@ -40,7 +40,7 @@ async function showWholeRace(tab) {
   await tab.command("propose 2 x");
   await tab.command("settle");
   await tab.click("Compare with classic");
-  await tab.shows("The recommended settings win");
+  await tab.shows("Fast Raft wins");
   await until(async () => /delay 1.*delay 2.*delay 3.*delay 4/.test(await tab.text()), () => tab.text());
 }
 

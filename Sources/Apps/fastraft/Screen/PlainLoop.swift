@@ -192,26 +192,21 @@ struct PlainLoop {
 
   /// Prints the answer to a `why` or `why not` command. Returns false if the command is invalid.
   private func explain(_ words: [String], number: Int) throws -> Bool {
-    if let reader = run.requestID(askedAbout: words.joined(separator: " ")).flatMap({ LifeReader($0, in: run) }) {
-      return try explain(reader)
-    }
-    let answer: WhyAnswer
-    do throws(CommandFailure) { answer = run.answer(try question(words)) } catch {
+    let lines: [String]
+    do throws(CommandFailure) { lines = try answer(to: words) } catch {
       Output.error("fastraft: standard input:\(number): \(error)")
       return false
     }
-    for line in answer.lines { try Output.line(line) }
+    for line in lines { try Output.line(line) }
     return true
   }
 
-  /// Prints what happened to a request and, while it waits, what would help.
-  private func explain(_ request: LifeReader) throws -> Bool {
-    var reader = request
-    _ = reader.update(for: run)
-    for line in reader.life.lines { try Output.line(line.plainText) }
-    guard reader.life.pending != nil, let subject = reader.question(in: run) else { return true }
-    for line in run.whyNot(subject).lines { try Output.line(line) }
-    return true
+  private func answer(to words: [String]) throws(CommandFailure) -> [String] {
+    if let request = run.requestID(askedAbout: words.joined(separator: " ")) { return Account(of: .request(request), in: run).lines }
+    let question: WhyQuestion = try question(words)
+    // `why not` asks only for the present.
+    guard case .notYet(let goal) = question, words.first.map(Keyword.folded) != "not" else { return run.answer(question).lines }
+    return Account(of: .goal(goal), in: run).lines
   }
 
   /// Prints the step's moments in the order in which they happened, or else its progress.

@@ -148,7 +148,9 @@ package struct BoardDrawing {
       // On a low board, the notes or the panel's title share this line.
       let isShared = layout.rows.indexLine == layout.logsPanel.y && !layout.waves.isEmpty
       let place = Rect(x: layout.nodes.x, y: layout.rows.indexLine, width: layout.nodes.width, height: 1)
-      canvas.write(firstOf: [StyledText(isShared ? "index" : "log index", .dim)], aligned: .right, in: place)
+      let titleEnd = (0..<place.width).last { !canvas.isBlank(place.columns($0, count: 1)) }.map { $0 + 2 } ?? 0
+      let names = isShared ? ["index"] : ["log index", "index"]
+      canvas.write(firstOf: names.map { StyledText($0, .dim) }, aligned: .right, in: place.columns(titleEnd))
     }
     guard contents.hasStores, let stores = view.stores else { return }
     let hiddenEvent = look.stage?.lastHiddenReadEvent ?? 0

@@ -19,7 +19,7 @@ package struct TrackWaitsDrawing {
     var figures: String { "mean \(durationText(ResultSummary.mean(of: waits) ?? 0)), worst \(durationText(waits.last ?? 0))" }
   }
 
-  private static let nameWidth: Int = "paper's rules  ".count
+  private static let nameWidth: Int = "your settings  ".count
 
   let tracks: [Track]
 

@@ -19,11 +19,16 @@ struct TallySentence {
     return tally.purpose == .fastTrack || tally.purpose == .election ? "vote" : "ack"
   }
 
+  /// The counted nodes whose acknowledgements stand in for votes.
+  private var ackers: [NodeID] {
+    let candidates: [NodeID?] = [tally.ackingLeader, tally.isProposerAcking ? tally.proposer : nil]
+    return candidates.compactMap { $0 }.filter { option.marks[$0] == .counted || option.marks[$0] == .own }
+  }
+
   /// Such as `2 votes`.
   private var amount: String {
-    if let leader = tally.ackingLeader, option.marks[leader] == .counted {
-      return "\(counted(count - 1, noun)) and \(view.name(of: leader))'s ack"
-    }
+    if ackers.count == 1 { return "\(counted(count - 1, noun)) and \(view.name(of: ackers[0]))'s ack" }
+    if ackers.count > 1 { return "\(counted(count - ackers.count, noun)) and \(ackers.count) acks" }
     let side = half.map { $0 == tally.thresholds.first ? " from new voters" : " from old voters" } ?? ""
     return counted(count, noun) + side
   }
@@ -151,7 +156,7 @@ struct TallySentence {
   private var formsOfResult: [String] {
     let brief = tally.indexes == nil ? [] : ["\(counter) committed with \(amount)"]
     var forms = [agent, counter].map { "\($0) \(result) with \(amount)" }
-    if let needed, option.marks[tally.ackingLeader ?? noNode] == .counted { forms.insert("\(forms[1]): \(needed) needed", at: 0) }
+    if let needed, !ackers.isEmpty { forms.insert("\(forms[1]): \(needed) needed", at: 0) }
     return forms + brief + ["\(counter) \(result)"]
   }
 

@@ -69,7 +69,15 @@ struct WavesDrawing {
     let start = slots.first?.shape?.column.start ?? .max
     return all.filter { note in
       let isStillDown = all.last { $0.node == note.node } == note && style.downNodes.contains { $0 == note.node }
-      return isStillDown || start < note.event
+      return isStillDown || (start < note.event && !followsOwnRestart(note))
+    }
+  }
+
+  /// A message that is still in flight can push its sender's crash to the right of the restart, which would read as a second crash.
+  private func followsOwnRestart(_ crash: BoardNote) -> Bool {
+    slots.contains { slot in
+      let restarts = slot.shape?.column.notes.filter { $0.kind == .restart && $0.node == crash.node } ?? []
+      return slot.x < position(of: crash) && restarts.contains { $0.event > crash.event }
     }
   }
 

@@ -74,7 +74,13 @@ extension RequestHistory {
   /// Counts the delays up to a commit or an answer at a node.
   mutating func countDelays(of place: Int, to node: NodeID, in record: EventRecord) -> DelayPath {
     let counted = open[place].delays
-    let path = chains.path(to: node, in: record, of: counted).notShorter(than: counted.path)
+    let chain = chains.path(to: node, in: record, of: counted)
+    // The acknowledgements of near voters may have come first, along longer chains. A count of votes does not wait for them.
+    let isByOwnVotes = record.facts.contains {
+      if case .decision(node, let decision) = $0 { decision.directCommit?.track == .fast } else { false }
+    }
+    let isPlain = chain.steps.first?.message == .fastProposal && !counted.path.hasTimer
+    let path = isByOwnVotes && isPlain ? chain : chain.notShorter(than: counted.path)
     open[place].delays.path = path
     return path
   }

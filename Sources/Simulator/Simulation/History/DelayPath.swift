@@ -44,7 +44,7 @@ extension DelayPath.Step {
   }
 }
 
-/// The delays that a request has waited for so far. Their number never decreases.
+/// The delays that a request has waited for so far. Their number decreases only if votes overtake a longer chain.
 struct CountedDelays: Sendable {
   /// The event that made the request.
   let start: Int

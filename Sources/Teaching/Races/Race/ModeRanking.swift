@@ -1,7 +1,7 @@
 import Simulation
 import TextFormats
 
-/// The mean wait of some requests in each mode, and which mode that makes the winner.
+/// The mean wait of some requests in each mode, and which lane that makes the winner.
 package struct ModeRanking: Sendable {
   package let requestCount: Int
   /// The modes that have a bar, quickest first.
@@ -24,34 +24,42 @@ package struct ModeRanking: Sendable {
 
   package func mean(in mode: ComparedMode) -> UInt64 { means[mode] ?? 0 }
 
-  /// Nil for a tie.
-  package var winner: ComparedMode? { leaders.count == 1 ? leaders[0] : nil }
+  /// The lane that wins. Nil for a tie.
+  package var winner: ComparedMode? { leaders(among: lanes).count == 1 ? lanes[0] : nil }
 
-  /// The quickest mode, and those that only jitter sets apart from it.
-  private var leaders: [ComparedMode] {
-    ranked.filter { mean(in: $0) - mean(in: ranked[0]) <= tolerance($0, ranked[0]) || text($0) == text(ranked[0]) }
+  /// The two modes that the race draws, quickest first.
+  private var lanes: [ComparedMode] { ranked.filter { $0 == .classic || $0 == sample.fastMode } }
+
+  /// The quickest of some modes, and those that only jitter sets apart from it.
+  private func leaders(among modes: [ComparedMode]) -> [ComparedMode] {
+    modes.filter { mean(in: $0) - mean(in: modes[0]) <= tolerance($0, modes[0]) || text($0) == text(modes[0]) }
   }
 
-  /// What the leaders are measured against: classic Raft, unless it is one of them.
-  private var rival: ComparedMode? {
-    guard leaders.contains(.classic) else { return .classic }
-    return winner == nil ? nil : ranked[1]
-  }
-
-  /// Such as `the recommended settings win: 23 ms against 47 ms in classic Raft`.
+  /// Compares the lanes, as in `Fast Raft wins: 33 ms against 47 ms in classic Raft`.
   var verdict: String {
-    let leaders = leaders
-    let names = leaders.count > 2 && leaders.count == ranked.count ? "all modes" : leaders.map { $0.phrase }.joined(separator: " and ")
-    let outcome = winner?.says("win") ?? "\(names) tie"
-    let best = text(leaders[0])
-    let last = text(leaders[leaders.count - 1])
-    let figure = (requestCount > 1 ? "mean " : "") + (best == last ? best : "\(best) to \(last)")
-    return "\(outcome): \(figure)" + (rival.map { " against \(text($0)) \($0.circumstance)" } ?? "")
+    let (best, last) = (text(lanes[0]), text(lanes[1]))
+    guard let winner else {
+      return "\(sample.fastMode.phrase) and classic Raft tie: \(average)" + (best == last ? best : "\(best) to \(last)")
+    }
+    return "\(winner.says("win")): \(average)\(best) against \(last) \(lanes[1].circumstance)"
   }
+
+  /// The sentences after the verdict: how the recommended settings do if they have no lane, and what their gain comes from.
+  package var remarks: [String] {
+    let wait = text(.recommended)
+    let isQuickest = leaders(among: ranked) == [.recommended]
+    let figure =
+      "The recommended settings " + (isQuickest ? "beat both: \(average)\(wait)." : "take \(wait)\(requestCount > 1 ? " on average" : "").")
+    let hasOnlyBar = ranked.contains(.recommended) && !lanes.contains(.recommended)
+    return (hasOnlyBar && hasEqualLeaders ? [figure] : []) + (credit.map { [$0] } ?? [])
+  }
+
+  private var average: String { requestCount > 1 ? "mean " : "" }
 
   /// What the gain of the recommended settings comes from. Nil if they gain nothing, or if the race cannot tell.
   package var credit: String? {
     guard hasEqualLeaders else { return "The clusters elected different leaders, so part of the difference is chance." }
+    let leaders = leaders(among: ranked)
     guard means[.directOnly] != nil, leaders.contains(.recommended), !leaders.contains(.classic) else { return nil }
     // A lost message decides a single request's wait, whatever the mode.
     let hasWaited = [.directOnly, .recommended, .classic].contains { sample.progress(in: $0)?.wait != nil }

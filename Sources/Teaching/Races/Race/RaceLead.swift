@@ -27,6 +27,6 @@ package struct RaceLead {
     if ahead != 0 { track = ahead > 0 ? .fast : .classic }
   }
 
-  /// Such as `the paper's rules win by 12 ms`.
+  /// Such as `Fast Raft wins by 12 ms`.
   package var text: String { track.map { "\(($0 == .fast ? fastMode : .classic).says("win")) by \(amount)" } ?? "tie" }
 }

@@ -41,7 +41,8 @@ package struct RaceReport: Sendable {
     guard let latest = shownRow else { return }
     for mode in outcome.modes { messageCounts[mode] = outcome.messageCount(in: mode) }
     let score = RaceScore(rows)
-    commitsText = "commits: fast \(score.fastCommitCount)/\(rows.count), classic \(score.classicCommitCount)/\(rows.count)"
+    commitsText =
+      "committed: \(latest.fastMode.name) \(score.fastCommitCount)/\(rows.count), classic \(score.classicCommitCount)/\(rows.count)"
     let total = rows.count + script.pendingProposalCount
     let haveEnded = rows.allSatisfy { $0.isAnsweredInEveryMode } || script.isOver
     let isComplete = rows.count == total && haveEnded
@@ -93,7 +94,7 @@ package struct RaceReport: Sendable {
   private mutating func tell(_ verdict: String, from ranking: ModeRanking?) {
     self.ranking = ranking
     headline = verdict
-    details = ranking?.credit.map { [$0] } ?? []
+    details = ranking?.remarks ?? []
     tone = ranking?.winner.map { .won($0) } ?? .neutral
   }
 

@@ -45,7 +45,7 @@ package enum ComparedMode: Hashable, Sendable, CaseIterable {
   package var name: String {
     switch self {
     case .classic: "classic Raft"
-    case .paper: "paper's rules"
+    case .paper: "Fast Raft"
     case .directOnly: "direct only"
     case .recommended: "recommended"
     case .custom: "your settings"
@@ -55,18 +55,20 @@ package enum ComparedMode: Hashable, Sendable, CaseIterable {
   /// The name within a sentence.
   package var phrase: String {
     switch self {
-    case .classic, .custom: name
-    case .paper: "the paper's rules"
+    case .classic, .paper, .custom: name
     case .directOnly: "direct commits alone"
     case .recommended: "the recommended settings"
     }
   }
 
-  /// Such as `classic Raft wins` or `the paper's rules win`.
-  func says(_ verb: String) -> String { "\(phrase) \(verb)\(self == .classic ? "s" : "")" }
+  /// Such as `classic Raft wins` or `the recommended settings win`.
+  func says(_ verb: String) -> String { "\(phrase) \(verb)\(isProtocol ? "s" : "")" }
 
   /// Such as `in classic Raft`.
-  var circumstance: String { (self == .classic ? "in " : "with ") + phrase }
+  var circumstance: String { (isProtocol ? "in " : "with ") + phrase }
+
+  /// Whether it is named after a protocol, and not after some settings.
+  private var isProtocol: Bool { self == .classic || self == .paper }
 }
 
 extension ClusterSettings {

@@ -21,10 +21,13 @@ struct Goal: Hashable, Sendable {
   var subject: GoalSubject
   /// For a question about a commit, the entry that is expected to commit. Nil if any value will do.
   var expected: Entry?
+  /// The position of a write's record, if the question is about that write. It may then commit at any index.
+  var write: Int?
 
   /// Returns whether the "why not" question has been resolved. A question about a commit is resolved even if the value committed at its
   /// index differs from `expected`.
   func isDecided(in cluster: Cluster) -> Bool {
+    if let record = record(in: cluster) { return record.commit != nil || record.loss != nil }
     switch subject {
     case .commit(let index, let content): return cluster.commits[index].map { content == nil || $0.entry.content == content } ?? false
     case .elect(let node): return cluster.running(node)?.role == .leader
@@ -41,7 +44,10 @@ struct Goal: Hashable, Sendable {
 
   func isReached(in cluster: Cluster) -> Bool { isDecided(in: cluster) && !isReplaced(in: cluster) }
 
+  func record(in cluster: Cluster) -> RequestRecord? { write.map { cluster.requestHistory.records[$0] } }
+
   func isReplaced(in cluster: Cluster) -> Bool {
+    if let record = record(in: cluster) { return record.commit == nil }
     guard case .commit(let index, _) = subject, let expected, let record = cluster.commits[index] else { return false }
     return record.entry.data != expected.data
   }

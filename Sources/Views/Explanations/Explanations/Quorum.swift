@@ -53,8 +53,6 @@ enum Quorum: Hashable, Sendable {
     }
   }
 
-  func isReply(_ message: Message) -> Bool { replies.contains(message.kind) && concerns(message) }
-
   /// Returns whether an in-flight message is one of this quorum's requests to `voter`, or a reply from `voter`. A fast proposal counts as a
   /// request no matter which node sent it. A heartbeat response doesn't count if it confirms only an earlier read.
   func concerns(_ item: InFlightMessage, of voter: NodeID, at receiver: NodeID, in cluster: Cluster) -> Bool {

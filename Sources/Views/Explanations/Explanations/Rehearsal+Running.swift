@@ -17,8 +17,6 @@ extension Rehearsal {
   /// What "soon" means.
   var tickCountMax: Int { Self.electionTimeoutsMax * state.settings.electionTicks }
 
-  var tickCount: Int { inputs.count { $0 == .tick(nil) } }
-
   /// Applies inputs until a condition holds, or the time is up.
   ///
   /// - Parameters:
@@ -40,33 +38,6 @@ extension Rehearsal {
       observe(record, state)
     }
     return .unknown
-  }
-
-  /// Lets time pass until a condition holds at the end of a tick, once all that can arrive has arrived.
-  ///
-  /// - Parameter idleTicksMax: How many more ticks to run once the cluster is idle or has lost its quorum.
-  @discardableResult
-  mutating func wait(idleTicksMax: Int, until isReached: (Cluster) -> Bool) -> Answer {
-    var idleTicks = 0
-    func next(in state: Cluster) -> Input? {
-      let input = state.nextStepInput
-      guard input == .tick(nil) else { return input }
-      let isIdle = state.isSettled || !state.isQuorumAlive
-      idleTicks = isIdle ? idleTicks + 1 : 0
-      return idleTicks > idleTicksMax ? nil : input
-    }
-    let answer = run(until: { $0.awaitsTick && isReached($0) }, next: next)
-    // The condition can be met while messages never stop.
-    return isReached(state) ? .reached : answer
-  }
-
-  /// Ticks all clocks, delivering everything before and after each tick.
-  mutating func wait(ticks: Int) {
-    run(until: { $0.awaitsTick })
-    for _ in 0..<ticks {
-      apply(.tick(nil))
-      run(until: { $0.awaitsTick })
-    }
   }
 
   /// What follows an action if nobody interferes: it runs until the cluster is idle, or violates an invariant. Without a quorum, it runs

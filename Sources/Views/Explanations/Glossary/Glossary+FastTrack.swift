@@ -22,12 +22,12 @@ extension Glossary {
         + "( x ).",
       related: ["leader-approved", "slot"], rules: [.r2]),
     Entry(
-      "leader-approved", aliases: ["InsertedByLeader", "InsertedByUnknown"],
+      "leader-approved", aliases: ["InsertedByLeader", "InsertedByUnknown", "overwrite rule at the chosen index"],
       "An entry that a leader appended to its log and other nodes copied from there. It is shown in square brackets with its term: [ x t3 ].",
       related: ["self-approved"],
       rules: [.r4]),
     Entry(
-      "slot", aliases: ["side buffer", "sparseAppend"],
+      "slot", aliases: ["side buffer", "sparseAppend", "insertion without truncating"],
       "A position past the end of a node's leader-approved log that holds one self-approved entry. The first entry to arrive stays: no "
         + "other proposal can replace it.",
       related: ["self-approved", "window"], rules: [.r2]),
@@ -52,7 +52,7 @@ extension Glossary {
         + "its log. That alone does not commit the value. With the recommended settings, it appends the first proposal that arrives.",
       related: ["tally", "fast commit"], rules: [.r4]),
     Entry(
-      "fast commit",
+      "fast commit", aliases: ["fast quorum commit rule", "fewer message rounds"],
       "A commit based on fast votes: a fast quorum has voted for the leader's value, and every lower index is committed. The board "
         + "marks such an index FAST.", related: ["fast quorum"], rules: [.r5]),
     Entry(
@@ -96,7 +96,7 @@ extension Glossary {
         + "is reported by more than half of the voters. The recovery view shows this.", related: ["hint", "re-stamp"],
       rules: [.r10]),
     Entry(
-      "hint", aliases: ["report"],
+      "hint", aliases: ["report", "hints in MsgVoteResp"],
       "The report that a voter sends with its vote. It lists every entry that the voter has beyond the end of the candidate's log, "
         + "whether self-approved or appended by an earlier leader.",
       related: ["recovery", "demotion"], rules: [.r9]),

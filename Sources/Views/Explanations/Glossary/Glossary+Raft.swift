@@ -29,7 +29,7 @@ extension Glossary {
       "A trial round before an election. A node starts the real election only if a majority would vote for it, so a node that "
         + "rejoins after a partition cannot depose a working leader.", related: ["election"], rules: [.preVote]),
     Entry(
-      "election", aliases: ["MsgHup"],
+      "election", aliases: ["MsgHup", "leader election"],
       "How a cluster chooses its leader. A node that has not heard from a leader for a while moves to the next term, votes for "
         + "itself and asks the others for their votes. A majority of votes makes it the leader.",
       related: ["vote", "classic quorum", "recovery"]),
@@ -38,7 +38,7 @@ extension Glossary {
       "In an election, a node's support for one candidate. A node votes once per term and stores its vote on disk. On the fast "
         + "track, a node's message telling the leader which value it has at an index.", related: ["fast vote", "hint"]),
     Entry(
-      "classic quorum", aliases: ["quorum", "majority"],
+      "classic quorum", aliases: ["quorum", "majority", "⌈n/2⌉"],
       "More than half of the voters: ⌊n/2⌋+1. Any two classic quorums share a voter.",
       related: ["fast quorum"], rules: [.r1]),
     Entry(
@@ -51,7 +51,7 @@ extension Glossary {
         + "loses acknowledged writes. It tolerates crashes, and messages that are lost, delayed, duplicated or reordered.",
       related: ["cluster size", "persistent state"]),
     Entry(
-      "fast quorum",
+      "fast quorum", aliases: ["⌈3n/4⌉"],
       "Three quarters of the voters, rounded up: ⌈3n/4⌉. A fast quorum includes more than half of any majority, so a "
         + "new leader can recognize a value committed on the fast track.",
       related: ["classic quorum", "recovery"], rules: [.r1, .r5]),
@@ -69,7 +69,7 @@ extension Glossary {
       "To hand over its role, the leader stops accepting proposals, brings a successor's log up to date and tells "
         + "that node to start an election immediately.", related: ["leader"], rules: [.leadershipTransfer]),
     Entry(
-      "check-quorum", aliases: ["checkquorum", "lease", "MsgCheckQuorum"],
+      "check-quorum", aliases: ["checkquorum", "lease", "MsgCheckQuorum", "lease-based read-only queries"],
       "A leader steps down if it has not heard from a majority for an election timeout. In addition, a node that has recently "
         + "heard from its leader ignores vote requests.", related: ["leader"], rules: [.checkQuorum, .leaderLease]),
   ]
@@ -112,9 +112,10 @@ extension Glossary {
       "An entry is applied when the state machine has executed it. Each node applies committed entries in log order.",
       related: ["committed"]),
     Entry(
-      "append", aliases: ["MsgApp", "maybeAppend", "MaxInflightMsgs", "MaxSizePerMsg"],
+      "append", aliases: ["MsgApp", "maybeAppend", "MaxInflightMsgs", "MaxSizePerMsg", "log replication", "flow control", "batching"],
       "MsgApp, the leader's message with new entries. A node accepts the entries only if its log has the preceding entry. Logs "
-        + "that share an entry are identical up to it.", related: ["acknowledgement"], rules: [.durability, .r7]),
+        + "that share an entry are identical up to it. A leader batches entries up to a size, and limits the appends in flight to a node.",
+      related: ["acknowledgement"], rules: [.durability, .r7]),
     Entry(
       "acknowledgement", aliases: ["MsgAppResp"],
       "MsgAppResp, a follower's reply to an append. It gives the index up to which the follower has the leader's entries on "
@@ -126,7 +127,7 @@ extension Glossary {
         + "that needs entries which the leader has compacted.",
       related: ["compaction"], rules: [.r12]),
     Entry(
-      "compaction", aliases: ["compact"],
+      "compaction", aliases: ["compact", "log compaction"],
       "A node removes log entries that a snapshot covers. It never compacts beyond the classic commit index, because it may "
         + "still have to report later entries to a new leader.",
       related: ["snapshot"], rules: [.r12]),
@@ -137,7 +138,7 @@ extension Glossary {
         + "same term, as the scenario break-m26 shows.",
       related: ["candidate"], rules: [.r18]),
     Entry(
-      "linearizable read", aliases: ["read", "read index", "MsgReadIndex", "MsgReadIndexResp"],
+      "linearizable read", aliases: ["read", "read index", "MsgReadIndex", "MsgReadIndexResp", "safe read-only queries"],
       "A read that sees every write that finished before it began. The leader notes its commit index and confirms that it is "
         + "still the leader. The node that received the read answers once it has applied its log up to that index.", rules: [.r16]),
     Entry(
@@ -156,7 +157,10 @@ extension Glossary {
   static let stateWords = [
     Entry(
       "persistent state",
-      aliases: ["Figure 2", "stable storage", "disk", "hard state", "Storage", "MsgStorageAppend", "MsgStorageAppendResp"],
+      aliases: [
+        "Figure 2", "stable storage", "disk", "hard state", "Storage", "MsgStorageAppend", "MsgStorageAppendResp", "NewMemoryStorage",
+        "parallel leader disk writes",
+      ],
       "What a node must have on disk before it replies to a message. Figure 2 of the Raft paper lists currentTerm, votedFor and "
         + "the log. Everything else can be rebuilt after a crash.", related: ["term", "vote", "log"], rules: [.durability]),
     Entry(

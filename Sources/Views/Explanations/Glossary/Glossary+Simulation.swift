@@ -1,6 +1,10 @@
 extension Glossary {
   static let membershipWords = [
     Entry(
+      "node", aliases: ["server", "StartNode", "RestartNode", "Config", "ID", "Step"],
+      "One member of the cluster, such as S1. In the library, Node.start and Node.restart create one from a Config, which holds its ID. "
+        + "Node.tick gives it the time, and Node.step a message.", related: ["persistent state"]),
+    Entry(
       "voter",
       "A node whose votes and acknowledgements count toward a quorum.", related: ["learner", "configuration"], rules: [.majority]),
     Entry(
@@ -22,7 +26,7 @@ extension Glossary {
       "The no-op that a leader appends after a membership change. The fast track stays closed until this no-op is committed, "
         + "so that old and new members agree on everything before it.", related: ["configuration", "fast track"], rules: [.r14]),
     Entry(
-      "configuration change", aliases: ["conf change"],
+      "configuration change", aliases: ["conf change", "membership change", "conf-change safety"],
       "An entry that changes the set of members. It never uses the fast track: no node stores it as a self-approved entry, "
         + "and a new leader never recovers it from the voters' reports.",
       related: ["configuration"],
@@ -44,7 +48,7 @@ extension Glossary {
         + "give the same run.", related: ["race"]),
     Entry(
       "race",
-      "The same seed, network and proposals in classic Raft, under the paper's rules and with the recommended settings.",
+      "The same seed, network and proposals in classic Raft, in Fast Raft and with the recommended settings.",
       related: ["message delay", "fall-back"]),
     Entry(
       "invariant", aliases: ["safety property", "violation"],

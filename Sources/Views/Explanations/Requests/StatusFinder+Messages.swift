@@ -44,7 +44,7 @@ extension StatusFinder {
       if travel == .otherTraffic, case .obstructed = lack, case .obstructed? = laterLack { return lack }
       return travel
     }
-    let input = experiment.deliveries[step.event - cluster.eventCount - 1]
+    let input = experiment[after: []].promptEvents[step.event - cluster.eventCount - 1].input
     guard case .deliver(let number) = input, let item = cluster.network.message(number) else {
       return ownTravel(of: request)
     }

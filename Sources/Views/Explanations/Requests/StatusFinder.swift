@@ -108,7 +108,8 @@ package struct StatusFinder {
     for inputs in [repairs, []] + campaigns where mayCommit(requestAt: position, after: inputs) { return nil }
     if isLookedAfter {
       let carriers = copies.proposal == nil ? copies.handovers + copies.messages.map { $0.message.to } : [request.node]
-      guard let end = experiment.lastState(after: repairs), let reference = end.referenceNode else { return nil }
+      let end = experiment[after: repairs].play { _ in false }.state
+      guard let reference = end.referenceNode else { return nil }
       let rest = Whereabouts(of: request, in: end)
       if mayGiveUp && rest.proposal == nil && !rest.isResent { return .givingUp(proposer: request.node) }
       guard let removed = carriers.first(where: { end.progress(of: $0, at: reference) == nil }) else { return nil }
@@ -141,7 +142,7 @@ package struct StatusFinder {
       let record = state.requestHistory.records[position]
       return record.commit != nil || record.loss != nil
     }
-    guard let end else { return experiment.isCutShort(inputs) }
+    guard let end else { return experiment[after: inputs].isCutShort }
     return end.state.requestHistory.records[position].commit != nil
   }
 
@@ -155,8 +156,8 @@ package struct StatusFinder {
     let others = faults.filter { !obstruction.names($0) }
     let isOver = endOfWait(for: obstruction.need, ofRequestAt: position)
     func isClean(_ state: Cluster) -> Bool { !Self.lingers(requestAt: position, in: state) }
-    let helps = [[], others].contains { experiment.helpsToRemove(named, besides: $0, margin: 1, until: isOver, leaving: isClean) }
-    return helps || experiment.isCutShort(named.repairs)
+    let helps = [[], others].contains { experiment.helpsToRemove(named, besides: $0, until: isOver, leaving: isClean) }
+    return helps || experiment[after: named.repairs].isCutShort
   }
 
   private func endOfWait(for need: Obstruction.Need, ofRequestAt position: Int) -> (Cluster) -> Bool {

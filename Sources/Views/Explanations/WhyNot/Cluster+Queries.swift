@@ -2,8 +2,6 @@ import Raft
 import Simulation
 
 extension SimulatedNode {
-  /// Whether the whole log is on disk.
-  var hasWrittenLog: Bool { (try? disk.term(at: lastLogIndex)) == lastLogPosition.term }
   /// Whether the node is running with direct commits.
   var commitsDirectly: Bool { raft?.replica.config.rules.commitsDirectly == true }
 }
@@ -40,23 +38,6 @@ extension Cluster {
 
   func isVoter(_ id: NodeID, at viewer: NodeID) -> Bool { replica(of: viewer)?.tracker.config.voters.contains(id) == true }
 
-  /// If candidate `id` can no longer win the election in its term, returns the voters that can't vote for it. Otherwise returns an empty
-  /// array.
-  func opponents(of id: NodeID) -> [NodeID] {
-    guard settings.mutants.isEmpty, let candidate = replica(of: id), candidate.role == .candidate else { return [] }
-    let count: QuorumCount = candidate.count { voter in
-      if let vote = candidate.campaignVote(of: voter) { return vote }
-      // A voter can no longer vote for the candidate if its disk shows a higher term or a vote for another node, unless its vote for the
-      // candidate is already in flight. Only the disk matters, because a crash would erase a vote that is only in memory.
-      let hasGranted: Bool = network.messages.contains {
-        $0.link == Link(from: voter, to: id) && $0.message.kind == .voteResponse && !$0.message.reject && $0.message.term == candidate.term
-      }
-      guard !hasGranted, let state = node(voter)?.disk.hardState else { return nil }
-      return state.term > candidate.term || state.term == candidate.term && (state.vote ?? id) != id ? false : nil
-    }
-    return count.isOutOfReach ? count.opposing : []
-  }
-
   /// The first index at which the logs of two nodes both have an entry, but from different terms.
   func firstConflict(of id: NodeID, with leader: NodeID) -> LogIndex? {
     guard let node = node(id), let other = self.node(leader) else { return nil }
@@ -91,21 +72,6 @@ extension Cluster {
     }
   }
 
-  /// Whether too few voters are left for a fast quorum, because the others are down or have voted for different values.
-  package func isFastQuorumOutOfReach(at index: LogIndex, of leader: NodeID) -> Bool {
-    let voted: [NodeID] = tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
-    let voting: [NodeID] = network.messages.filter {
-      $0.message.kind == .fastVote && !$0.message.isCopy && $0.message.carries(index: index)
-    }
-    .map { $0.sender }
-    return Quorum.fastVotes(index: index).counts(at: leader, in: self).allSatisfy { count in
-      count.voters.count {
-        $0 == leader || count.counted.contains($0) || !voted.contains($0) && (running($0) != nil || voting.contains($0))
-      }
-        < count.needed
-    }
-  }
-
   /// Whether enough voters for a fast commit are up, able to write, and able to get a vote to the leader.
   package func hasFastQuorum(at leader: NodeID) -> Bool {
     guard let replica = replica(of: leader) else { return false }
@@ -132,10 +98,6 @@ extension Cluster {
   func isNamedInChange(_ id: NodeID) -> Bool {
     let stored: [Entry] = nodes.flatMap { $0.logEntries(from: ($0.raft?.replica.log.applied ?? 0) + 1) }
     return (stored + network.messages.flatMap { $0.message.entries }).contains { $0.changesMembership(of: id) }
-  }
-
-  func isDown(_ id: NodeID, withLogOf leader: NodeID) -> Bool {
-    faults(of: id).contains(.down(id)) && node(id)?.lastLogPosition == node(leader)?.lastLogPosition
   }
 
   func isRemoved(_ id: NodeID) -> Bool { referenceNode.map { progress(of: id, at: $0) == nil } == true && !isNamedInChange(id) }
@@ -171,16 +133,8 @@ extension Cluster {
     nodes.map { $0.id }.first { isPostponed(read, at: $0) || round(confirming: read, at: $0) != nil || index(holding: read, at: $0) != nil }
   }
 
-  func canWrite(_ id: NodeID) -> Bool { node(id)?.isWriting == true }
-
   /// Whether writes are queued for the node's disk, stalled or not.
   func hasWaitingWrites(_ id: NodeID) -> Bool { settings.hasSlowDisks && node(id)?.waitingWrites.isEmpty == false }
-
-  /// Returns the immediate effects of proposing a value at the node, by trying it on a copy of the cluster.
-  func facts(proposingAt id: NodeID) -> [Fact] {
-    var next: Cluster = self
-    return next.apply(.propose(node: id, value: "new")).facts
-  }
 
   /// Whether a value proposed at the node now would get anywhere: the node is up, and neither it nor its leader would drop the value.
   package func acceptsProposal(at id: NodeID) -> Bool {

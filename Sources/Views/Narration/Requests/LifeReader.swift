@@ -130,8 +130,7 @@ extension LifeReader {
     guard request.index != 0 else {
       // No index was ever proposed for a value that its node dropped.
       if let row = life.row, run.cluster.requestHistory.records[row].loss != nil { return nil }
-      let last = run.cluster.actingLeader.flatMap(run.cluster.node)?.lastLogIndex ?? run.cluster.commits.lastIndex
-      return .commit(index: last + 1, content: nil)
+      return .commit(index: run.cluster.nextFreeIndex, content: nil)
     }
     return .commit(index: request.index, content: steps.content)
   }

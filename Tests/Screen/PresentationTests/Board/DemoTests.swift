@@ -114,7 +114,7 @@ import Testing
   @Test("a race judges both proposals of a collision, and offers its other views at 80x24") func raceVerdict() {
     let driver = ScreenDriver.opening()
     driver.type("FPL")
-    #expect(driver.picture(120, 36).contains(/Over 2 requests, the recommended settings win/) && driver.picture(80, 24).contains("E view"))
+    #expect(driver.picture(120, 36).contains(/Over 2 requests, classic Raft wins/) && driver.picture(80, 24).contains("E view"))
   }
 
   @Test("clicking a node offers its actions") func menu() throws {
@@ -132,7 +132,7 @@ import Testing
     let driver = ScreenDriver.opening()
     func aboveNotice() -> [Substring] { Array(driver.picture(120, 36).split(separator: "\n", omittingEmptySubsequences: false).prefix(34)) }
     driver.type("p\nLLF")
-    #expect(driver.shows("The recommended settings win"))
+    #expect(driver.shows("Fast Raft wins"))
     driver.type("g")
     let start = aboveNotice()
     #expect(driver.shows("Press Space or l to start."))
@@ -141,7 +141,7 @@ import Testing
     driver.type("llhh")
     #expect(aboveNotice() == third && third != start)
     driver.type("L")
-    #expect(driver.shows("The recommended settings win"))
+    #expect(driver.shows("Fast Raft wins"))
     driver.type("g")
     #expect(aboveNotice() == start)
     driver.type("|\n")

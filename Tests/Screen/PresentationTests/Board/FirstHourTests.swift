@@ -39,7 +39,7 @@ import Testing
     #expect(shows(driver, "Press l to step forward"))
     driver.type("GK")
     driver.command("drop all")
-    #expect(driver.picture(200, 60).contains("Press t to start an election at S2") && driver.shows("X restart"))
+    #expect(driver.picture(200, 60).contains("Press Space to wait, or t to start an election at S2") && driver.shows("X restart"))
   }
 
   @Test("an unbound key is reported, also in a race, and a message key focuses the messages first")
@@ -69,7 +69,7 @@ import Testing
     #expect(shows(driver, "loss: 5%"))
     driver.type("ddL")
     #expect(shows(driver, "loss: 20%"))
-    #expect(shows(driver, "commits: fast 3/3, classic 3/3"))
+    #expect(shows(driver, "committed: Fast Raft 3/3, classic 3/3"))
     driver.type("E")
     #expect(driver.shows("lane waited for a retry"))
     driver.type("dd")

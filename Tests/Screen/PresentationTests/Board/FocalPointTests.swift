@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: sizes) func theHeadlineIsOnTop(width: Int, height: Int) {
-    for (keys, words) in [("p\n}}", "S1 commits ‘x’"), ("vp\n}}", "S1 commits ‘x’"), ("Fp\nL", "The recommended settings win")] {
+    for (keys, words) in [("p\n}}", "S1 commits ‘x’"), ("vp\n}}", "S1 commits ‘x’"), ("Fp\nL", "Fast Raft wins")] {
       let driver = ScreenDriver.opening()
       driver.type(keys)
       let picture = driver.picture(width, height)

@@ -62,7 +62,7 @@ import UserFiles
         #expect(driver.shows("S1 chooses"))
       case .race:
         driver.type("Fp\nL")
-        #expect(driver.shows("The recommended settings win"))
+        #expect(driver.shows("Fast Raft wins"))
       case .recovery:
         driver.type("p")
         driver.press(.enter)

@@ -200,7 +200,7 @@ import Testing
         if let ruler = picture.split(separator: "\n").first(where: { $0.contains("│delay") }) {
           rulers.insert(Array(ruler.enumerated().filter { $0.element == "│" }.map(\.offset).prefix(4)))
         }
-        guard let lead = picture.firstMatch(of: /(paper's rules|recommended settings|Classic Raft) (answer|commit)s? ‘/) else { continue }
+        guard let lead = picture.firstMatch(of: /(Fast Raft|recommended settings|Classic Raft) (answer|commit)s? ‘/) else { continue }
         leadCount += 1
         let own = lead.1 == "Classic Raft" ? "classic" : "fast"
         let bar = lead.1 == "Classic Raft" ? "classic Raft" : lead.1.replacing(" settings", with: "")

@@ -148,7 +148,7 @@ import Testing
   func whyNot() throws {
     let driver = try ScreenDriver()
     driver.type("P5lW")
-    #expect(driver.shows("Or run  :"))
+    #expect(driver.shows("Run  :"))
     driver.press(.enter)
     #expect(driver.application.run.cluster.commits.lastIndex >= 2)
   }
@@ -175,14 +175,14 @@ import Testing
     let driver = try ScreenDriver()
     let digest = driver.application.run.stateDigest()
     driver.type("Fp\nL")
-    #expect(driver.shows("The recommended settings win"))
+    #expect(driver.shows("Fast Raft wins"))
     driver.type("PLE")
     #expect(driver.shows("fell back"))
     driver.type("q")
     #expect(driver.application.run.stateDigest() == digest)
     // If nothing has been proposed yet, the comparison of the classic and fast tracks proposes a value first.
     driver.type("FL")
-    #expect(driver.shows(":propose 2 x") && driver.shows("The recommended settings win"))
+    #expect(driver.shows(":propose 2 x") && driver.shows("Fast Raft wins"))
   }
 
   @Test("y gives a token that restores the state, :explain defines words and rules, and :export writes files")

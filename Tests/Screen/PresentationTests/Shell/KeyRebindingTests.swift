@@ -31,13 +31,13 @@ import Testing
     driver.type("z\n")
     #expect(driver.shows(":propose 2 x"))
     driver.type("U")
-    #expect(driver.shows("The recommended settings win"))
+    #expect(driver.shows("Fast Raft wins"))
     #expect(driver.keyBar.contains("Z back  } next  w when it wins  Space play  z propose next  E view  l step  U finish"))
     driver.type("?")
     #expect(
       driver.shows("Help · a race") && driver.shows("z           Propose a value") && driver.shows("d           Rerun the race"))
     driver.press(.escape)
-    #expect(driver.shows("The recommended settings win"), "closing the help returns to the race")
+    #expect(driver.shows("Fast Raft wins"), "closing the help returns to the race")
     driver.type("Z")
     #expect(driver.shows("Tab: Messages"))
   }
@@ -59,7 +59,7 @@ import Testing
     let driver = try ScreenDriver()
     let main = driver.keyBar
     for (key, hint) in [
-      ("c", "Enter cut or reconnect  Space one way only"), ("w", "Enter to cause"), ("W", "Tab next topic"),
+      ("c", "Enter cut or reconnect  Space one way only"), ("w", "Enter to cause"), ("W", "Tab next subject"),
       ("R", "Enter try other voters"),
       ("B", "= compare"), ("T", "Enter select"), ("M", "Enter run"), ("O", "Enter open"), ("I", "j k select"),
       (":", "Tab complete"), ("p", "Enter propose"), ("/", "Enter search"), ("F", "q back"), ("?", "Enter run"),

@@ -46,7 +46,7 @@ import Testing
 
   @Test(arguments: ["90k", "91k"]) func aLargeCountWrapsAroundTheTopics(keys: String) {
     driver.type("p\nW" + keys)
-    #expect(driver.shows("Tab next topic"))
+    #expect(driver.shows("Tab next subject"))
   }
 
   @Test func slidesShowTheirKeysToAReaderButNotToAnAudience() {

@@ -91,10 +91,9 @@ extension HeadlineText {
   }
 
   private static func nextMove(_ context: RenderContext) -> NextMove? {
-    let offersForecast = !context.ui.isInExercise
-    let move = context.source.nextMove(
-      at: context.ui.selectedNode, in: context.cluster, after: context.news, offersForecast: offersForecast)
-    return context.ui.isPlaying && move != .explain && move != .showReports ? nil : move
+    context.source.nextMove(
+      at: context.ui.selectedNode, in: context.cluster, after: context.news, offersForecast: !context.ui.isInExercise,
+      isPlaying: context.ui.isPlaying)
   }
 
   private static func advice(for move: NextMove, _ context: RenderContext) -> String {
@@ -113,8 +112,12 @@ extension HeadlineText {
     case .waitForTimer: return "Press \(keys.steppingKeyName) to wait for the next timer."
     case .restart: return "Press \(keys.name(of: .restart)) to restart \(name)."
     case .campaign: return "Press \(keys.name(of: .campaign)) to start an election at \(name)."
+    case .playOrCampaign:
+      return "Press \(keys.name(of: .playPause)) to wait, or \(keys.name(of: .campaign)) to start an election at \(name)."
     case .propose: return "Press \(keys.name(of: .propose)) to propose a value at \(name)."
     case .playOrHeal: return "Press \(keys.name(of: .playPause)) to let time pass, or \(keys.name(of: .heal)) to heal the network."
+    case .heal: return "Press \(keys.name(of: .heal)) to heal the network."
+    case .askWhyNot: return "Press \(keys.name(of: .whyNot)) to see what is missing."
     case .play: return "Press \(keys.name(of: .playPause)) to let time pass."
     }
   }

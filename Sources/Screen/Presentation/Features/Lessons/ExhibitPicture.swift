@@ -78,7 +78,7 @@ struct ExhibitPicture: Sendable {
   var detail: String {
     switch content {
     case .results, .comparison: ""
-    case .race(let race): race.report.hasManyRows ? race.report.detail : race.report.ranking?.credit ?? ""
+    case .race(let race): race.report.hasManyRows ? race.report.detail : race.report.ranking?.remarks.joined(separator: " ") ?? ""
     case .forecast(let forecast): forecast.answer(at: Self.positions(in: forecast)[0]).detail
     }
   }

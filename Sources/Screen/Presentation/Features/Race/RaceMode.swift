@@ -37,7 +37,7 @@ struct RaceMode: Sendable {
     KeyHintSpec(.contend, label: "two at once", help: "In each cluster, make two followers propose at the same time."),
     KeyHintSpec(.killLeader, label: "crash leader", help: "Crash the leader of each cluster."),
     KeyHintSpec(.partition, label: "partition", help: "Partition both clusters."),
-    KeyHintSpec(.recommended, label: "rules", help: "Switch between the paper's rules and the recommended settings.", place: .help),
+    KeyHintSpec(.recommended, label: "rules", help: "Switch between Fast Raft as published and the recommended settings.", place: .help),
     KeyHintSpec(.nextNetwork, label: "network", help: "Rerun the race with different network latencies.", place: .help),
     KeyHintSpec(.loseMore, label: "loss", help: "Rerun the race with more message loss.", place: .help),
     KeyHintSpec(
@@ -57,7 +57,7 @@ struct RaceMode: Sendable {
   ]
   private static let bindings = [
     KeyBinding(onTop: [.character("w")], .sweep, "In race mode: chart when the fast track wins, by load, loss and proposer."),
-    KeyBinding(onTop: [.character("r")], .recommended, "In race mode: switch between the paper's rules and the recommended settings."),
+    KeyBinding(onTop: [.character("r")], .recommended, "In race mode: switch between Fast Raft as published and the recommended settings."),
     KeyBinding(onTop: [.character("d")], .loseMore, "In race mode: rerun with more message loss."),
     KeyBinding(onTop: [.character("n")], .nextNetwork, "In race mode: rerun with different network latencies."),
     KeyBinding(

@@ -41,7 +41,7 @@ protocol EventSource: AnyObject, Sendable {
   /// Why a message in flight could not be delivered now.
   func obstacle(toMessage number: Int) -> String?
   /// - Parameter offersForecast: False in an exercise, which the forecast would solve.
-  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove?
+  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool, isPlaying: Bool) -> NextMove?
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView
   /// The nodes' states, for the inspector.
   func nodeTable(after event: Int) -> NodeTable
@@ -72,7 +72,7 @@ extension EventSource {
   func rule(behind event: Int) -> Rule? { nil }
   func message(deliveredIn event: Int) -> Int? { nil }
   func obstacle(toMessage number: Int) -> String? { nil }
-  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove? { nil }
+  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool, isPlaying: Bool) -> NextMove? { nil }
 }
 
 /// How a kind of source presents itself.

@@ -56,7 +56,7 @@ extension SimulationState {
 
   /// Says why no milestone lies ahead.
   var standstillText: String {
-    if run.cluster.isSettled && run.waitingRequests(countMax: 0).omittedCount == 0 {
+    if run.cluster.isSettled && !run.cluster.hasOpenRequests {
       return "The cluster is idle. Press \(keys.name(of: .propose)) to propose a value."
     }
     let state = run.cluster.isQuorumAlive ? "Nothing changes in the next \(Self.eventCountToMilestoneMax) events" : "There is no quorum"

@@ -59,8 +59,8 @@ final class SimulationSource: EventSource {
   func message(deliveredIn event: Int) -> Int? { simulation.record(of: event)?.delivered?.number }
   func obstacle(toMessage number: Int) -> String? { simulation.details(ofMessage: number)?.obstacleText }
 
-  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool) -> NextMove? {
-    simulation.nextMove(at: node, in: view, after: news, offersForecast: offersForecast)
+  func nextMove(at node: NodeID, in view: ClusterView, after news: News?, offersForecast: Bool, isPlaying: Bool) -> NextMove? {
+    simulation.nextMove(at: node, in: view, after: news, offersForecast: offersForecast, isPlaying: isPlaying)
   }
 
   func timeline(resolution: Int, hidesFuture: Bool) -> TimelineView {

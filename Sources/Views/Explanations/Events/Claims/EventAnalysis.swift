@@ -208,7 +208,9 @@ struct EventAnalysis {
     if let closure = cluster.running(leader)?.fastStatus.closedReason { return [.fastTrack(leader: leader, closure: closure)] }
     if cluster.progress(of: proposer, at: leader) == nil { return [.notMember(node: proposer, viewer: leader)] }
     let goal = Goal(subject: .commit(index: index, content: content))
-    return goal.outcome(from: cluster, to: Playout(cluster).end).map { [.wouldEnd(goal: goal, outcome: $0)] } ?? []
+    var experiment = FaultExperiment(cluster)
+    guard let end = experiment.deliveries()?.end, let outcome = goal.outcome(from: cluster, to: end) else { return [] }
+    return [.wouldEnd(goal: goal, outcome: outcome)]
   }
 
   private func nonVoter(_ node: NodeID) -> [EventClaim] {

@@ -24,7 +24,7 @@ extension EventWording {
     return line(node, "commits \(committedValues(node, index, index)) directly, on the fast track: it has \(votes)", .fastCommit, .e6)
       .because(
         "\(name) has counted \(nodeNames(count.agreeing)). The leader's acknowledgement counts as its vote, and so does that of a proposer "
-          + "that has not voted for its own value."
+          + "that stores nothing until the leader's append arrives."
       )
       .inGeneral(
         "The leader has appended this value for a direct commit, and all earlier indexes are committed, so every later leader keeps it."

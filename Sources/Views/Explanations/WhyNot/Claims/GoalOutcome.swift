@@ -6,16 +6,14 @@ extension Goal {
   /// Returns how the "why not" question was resolved between the `start` and `end` states. Nil if it is still unresolved in `end`.
   func outcome(from start: Cluster, to end: Cluster) -> GoalOutcome? {
     guard isDecided(in: end), let result = result(in: end) else { return nil }
+    if case .loses(let value) = result { return GoalOutcome(result: result, replaced: value) }
     var outcome = GoalOutcome(result: result, replaced: isReplaced(in: end) ? expected.map(EntryValue.init) : nil)
-    if case .commit(let index, _) = subject, let term = start.actingLeader.flatMap(start.running)?.term {
+    if case .commits(let index, _, _) = result, let term = start.actingLeader.flatMap(start.running)?.term {
       outcome.replacesLeader = end.commits[index].map { $0.entry.term > term } == true
     }
     if outcome.replaced != nil { return outcome }
     outcome.areFastProposalsOff = subject == .fastTrack && !end.fastProposalsOn
     outcome.lacksFastQuorum = subject == .fastTrack && end.actingLeader.map(end.hasFastQuorum) == false
-    if case .catchesUp(let id, let leader, _) = result, let node = start.node(id) {
-      outcome.onlyRestarts = !node.isAlive && node.lastLogPosition == end.node(leader)?.lastLogPosition
-    }
     if case .elect(let node) = subject {
       outcome.noteLosses(from: start, to: end, leader: node)
     } else if let leader = end.actingLeader {
@@ -24,9 +22,18 @@ extension Goal {
     return outcome
   }
 
+  /// Whether a no-op takes the index, in place of the value that the user has in mind.
+  func isOnlyFilled(by outcome: GoalOutcome) -> Bool {
+    if case .commits(_, .noop, _) = outcome.result { expected == nil } else { false }
+  }
+
   private func result(in end: Cluster) -> GoalOutcome.Result? {
-    switch subject {
-    case .commit(let index, _): end.commits[index].map { .commits(index, $0.value, end.settings.fastPath ? $0.track : nil) }
+    func commit(at index: LogIndex) -> GoalOutcome.Result? {
+      end.commits[index].map { .commits(index, $0.value, end.settings.fastPath ? $0.track : nil) }
+    }
+    if let record = record(in: end) { return record.commit == nil ? .loses(record.value) : commit(at: record.index) }
+    return switch subject {
+    case .commit(let index, _): commit(at: index)
     case .elect(let node): .elected(node)
     case .fastTrack: end.actingLeader.map { .fastTrackOpens($0) }
     case .read(let number):
@@ -41,6 +48,7 @@ extension Goal {
 struct GoalOutcome: Hashable, Sendable {
   enum Result: Hashable, Sendable {
     case commits(LogIndex, EntryValue, CommitTrack?)
+    case loses(EntryValue)
     case elected(NodeID)
     case fastTrackOpens(NodeID)
     case reads(NodeID, key: String, value: String?)
@@ -55,8 +63,6 @@ struct GoalOutcome: Hashable, Sendable {
   /// Whether the fast track opens while no node may propose on it.
   var areFastProposalsOff: Bool = false
   var lacksFastQuorum: Bool = false
-  /// Whether the node that catches up was down, and already had the whole log.
-  var onlyRestarts: Bool = false
   /// Uncommitted entries that the new leader lacks. Raft allows them to be overwritten.
   var endangered: [Entry] = []
   /// The entries of ``endangered`` that no node has any more, or whose index is committed with another value.
@@ -64,7 +70,12 @@ struct GoalOutcome: Hashable, Sendable {
   /// Committed entries that the new leader lacks. This is possible only with a disabled rule or a faulty disk.
   var lost: [Entry] = []
 
-  var severity: Int { lost.isEmpty ? endangered.isEmpty ? 0 : 1 : 2 }
+  /// How far it is from what the user wants. 0 is best.
+  var harm: Int {
+    if !lost.isEmpty { return 3 }
+    if replaced != nil { return 2 }
+    return endangered.isEmpty ? 0 : 1
+  }
 
   fileprivate mutating func noteLosses(from start: Cluster, to end: Cluster, leader: NodeID) {
     let former: NodeID? = start.actingLeader

@@ -22,23 +22,18 @@ struct ProposalEnding: Hashable, Sendable {
   let event: Int
   /// Whether rule E7 was off, and would have kept the proposal going.
   var isPreventable: Bool = false
-
-  /// Checks what the present state can show: that no node is still working on the proposal.
-  func holds(in cluster: Cluster) -> Bool {
-    let open = cluster.nodes.flatMap { $0.proposedEntries + $0.heldEntries }
-    return request.event <= event && event <= cluster.eventCount && !open.contains(where: request.isCarried)
-  }
 }
 
 extension ProposalEnding {
-  /// Returns nil if the request has not ended in one of these ways.
-  static func find(for request: Request, in run: Run) -> ProposalEnding? {
-    guard let record = run.cluster.requestHistory.record(of: request.id), let mishap = record.mishap else { return nil }
-    guard let cause = cause(of: mishap, isHandover: record.lostIndex != nil) else { return nil }
-    var ending = ProposalEnding(request: request, node: mishap.node, cause: cause, event: mishap.event)
-    if case .compaction = cause { ending.node = request.id.client }
-    ending.isPreventable = ending.isPrevented(in: run.at(mishap.event).cluster)
-    return ending
+  /// Returns nil if the request has not ended in one of these ways, or a node is still working on it.
+  init?(_ request: Request, in run: Run) {
+    let cluster: Cluster = run.cluster
+    guard let record = cluster.requestHistory.record(of: request.id), let mishap = record.mishap else { return nil }
+    guard let cause = Self.cause(of: mishap, isHandover: record.lostIndex != nil) else { return nil }
+    if cluster.nodes.flatMap({ $0.proposedEntries + $0.heldEntries }).contains(where: request.isCarried) { return nil }
+    self.init(request: request, node: mishap.node, cause: cause, event: mishap.event)
+    if case .compaction = cause { node = request.id.client }
+    isPreventable = isPrevented(in: run.at(mishap.event).cluster)
   }
 
   private static func cause(of mishap: RequestRecord.Mishap, isHandover: Bool) -> Cause? {

@@ -16,7 +16,6 @@ extension Wording {
       return (
         voter, "has stored index \(index), but \(name) has no copy of its acknowledgement. None is in flight, and copies are not resent"
       )
-    case .sendsNoCopies(let voter): return (voter, "runs without direct commits, so it sends \(name) no copies")
     case .blocked(let obstacle): return (node, "cannot commit index \(index) directly" + reason(obstacle, at: node))
     }
   }

@@ -4,12 +4,9 @@ import Simulation
 import TextFormats
 
 extension Wording {
-  func pendingWrites(_ node: NodeID, _ count: Int, _ only: StorageWrite?) -> Phrase {
-    (
-      node,
-      (only.map { "has not written \($0.phrase(at: node)) to disk yet" } ?? "is waiting for its disk")
-        + " (\(counted(count, "write")) queued)"
-    )
+  static func pendingWrites(_ node: NodeID, _ count: Int, _ only: StorageWrite?) -> String {
+    let wait: String = only.map { "has not written \($0.phrase(at: node)) to disk yet" } ?? "is waiting for its disk"
+    return "\(wait) (\(counted(count, "write")) queued)"
   }
 
   func phrase(_ fault: Fault) -> Phrase {
@@ -61,15 +58,6 @@ extension Wording {
     case .acknowledgements(let index): "index \(index), but its acknowledgement"
     case .fastVotes(let index): "a value at index \(index), but its vote"
     case .votes, .confirmations: "the request, but its reply"
-    }
-  }
-
-  static func reply(_ quorum: Quorum) -> String {
-    switch quorum {
-    case .acknowledgements(let index): "acknowledge index \(index)"
-    case .fastVotes(let index): "send a vote or an acknowledgement for index \(index)"
-    case .votes: "have its vote counted"
-    case .confirmations: "confirm the leader"
     }
   }
 }

@@ -4,78 +4,59 @@ import Simulation
 /// Explains why the fast track is closed, or why nothing commits on it although it is open.
 struct FastTrackQuestion: Question {
   let cluster: Cluster
+  let goal = Goal(subject: .fastTrack)
 
-  func investigate() -> Findings {
-    let goal = Goal(subject: .fastTrack)
-    guard cluster.settings.fastPath else { return Findings(goal: goal, status: .impossible, summary: [.fastPathOff], rule: .r17) }
+  func investigate(_ findings: inout Findings) {
+    guard cluster.settings.fastPath else { return findings.conclude(.impossible, [.fastPathOff], rule: .r17) }
+    let switchedOff: [Claim] = cluster.fastProposalsOn ? [] : [.fastProposalsOff]
     guard let leader = cluster.actingLeader, let raft = cluster.running(leader) else {
-      return leaderless(Findings(goal: goal, summary: [.notYet(subject: .fastTrack)] + facts(.fastProposalsOff)))
+      findings.summary += switchedOff
+      return addMissingLeader(to: &findings)
     }
-    let closure: FastTrackClosedReason? = raft.fastStatus.closedReason
-    var findings = Findings(goal: goal, summary: [.fastTrack(leader: leader, closure: closure)], rule: closure?.rule)
-    guard let closure else {
-      findings.status = .happened
-      addMissingFastQuorum(at: leader, raft.replica, to: &findings)
-      findings.summary += facts(.fastProposalsOff) + transfer(at: leader)
-      return findings
+    guard let closure = raft.fastStatus.closedReason else {
+      findings.conclude(.happened, [.fastTrack(leader: leader, closure: nil)])
+      if cluster.fastProposalsOn && !cluster.isTooBusyToSearch { addTrial(under: raft.replica, to: &findings) }
+      findings.summary += switchedOff + transfer(at: leader)
+      return
     }
-    findings.summary += facts(.explicitJoint(leader: leader), .stuckJoint(leader: leader), .fastProposalsOff)
-    findings.add(facts(.fault(fault: .pausedApplication(leader))), to: leader)
-    findings.search = goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
+    let config: TrackerConfig = raft.replica.tracker.config
+    let isExplicit: Bool = config.voters.isJoint && !config.autoLeave && cluster.pendingChange(at: leader) == nil
+    findings.summary = [.fastTrack(leader: leader, closure: closure)] + (isExplicit ? [.explicitJoint(leader: leader)] : []) + switchedOff
+    findings.rule = closure.rule
+    findings.add(claims(.pausedApplication(leader), at: leader), to: leader)
     switch closure {
     case .noopUncommitted(let index, _), .confChangePending(let index), .barrierUncommitted(let index, _):
       addQuorum(.acknowledgements(index: index), at: leader, to: &findings)
-    case .jointConfiguration where raft.replica.tracker.config.autoLeave && !findings.summary.contains(.stuckJoint(leader: leader)):
+    case .jointConfiguration where config.autoLeave && raft.knownCommit < raft.replica.log.lastIndex:
       addQuorum(.acknowledgements(index: raft.replica.log.lastIndex), at: leader, to: &findings)
     case .jointConfiguration, .notLeader: break
     }
-    return findings
   }
 
   func action(in state: Cluster) -> Input? {
-    guard let leader = state.leader else { return nil }
-    let staysJoint = Claim.explicitJoint(leader: leader).holds(in: state) || Claim.stuckJoint(leader: leader).holds(in: state)
-    return staysJoint ? .leaveJoint : nil
+    state.leader.flatMap(state.replica)?.tracker.config.voters.isJoint == true ? .leaveJoint : nil
   }
 
-  /// Tries a proposal from each node on a copy of the cluster. If no proposal commits on the fast track, explains why the proposal with the
-  /// most votes did not reach a fast quorum.
-  private func addMissingFastQuorum(at leader: NodeID, _ replica: Replica, to findings: inout Findings) {
-    guard cluster.fastProposalsOn else {
-      for voter in replica.tracker.voterNodes where !cluster.hasFastQuorum(at: leader) {
-        findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)
+  /// Proposes a value on a copy of the cluster. If it misses the fast track, gives the reason that Results would give.
+  private func addTrial(under leader: Replica, to findings: inout Findings) {
+    // The question is most likely about the node at which the user last proposed.
+    let followers: [NodeID] = cluster.nodes.filter { $0.raft?.role == .follower }.map { $0.id }
+    let proposer: NodeID = followers.first { $0 == cluster.requests.last?.id.client } ?? followers.first ?? leader.id
+    let position: Int = cluster.requestHistory.records.count
+    func trial(in state: Cluster) -> RequestRecord? { state.requestHistory.records.dropFirst(position).first }
+    var future = Future(cluster, after: [.propose(node: proposer, value: "new")], isTimed: !cluster.unusualTimings.isEmpty)
+    let end: Cluster = future.play(atMost: cluster.settings.electionTicks) { trial(in: $0)?.answer != nil }.state
+    guard let record = trial(in: end), record.directTrack != .fast else { return }
+    if record.commit != nil && end.commits[record.index]?.track == .fast { return }
+    findings.summary.append(.missesFastTrack(node: proposer, record.fallBacks.last))
+    for voter in leader.tracker.voterNodes {
+      let proposal = Link(from: proposer, to: voter)
+      let vote = Link(from: voter, to: leader.id)
+      let slow: [Fault] = cluster.unusualTimings.filter {
+        if case .slow(let link, _, _) = $0 { link == proposal || link == vote } else { false }
       }
-      return
+      findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader.id, term: leader.term), to: voter)
+      findings.add(claims(cluster.faults(on: proposal, [.fastProposal]) + slow), to: voter)
     }
-    let probes: [FastProbe] = FastProbe.all(in: cluster, leader: leader)
-    guard probes.allSatisfy({ $0.playout.isComplete && !$0.commitsFast }), let best = FastProbe.best(of: probes) else { return }
-    let voters: [NodeID] = replica.tracker.voterNodes
-    let needed: Int = replica.fastCommitQuorum(voters: voters.count)
-    findings.summary.append(.noFastCommit(leader: leader, voters: best.voters, needed: needed, hindrance: best.hindrance))
-    for proposer in probes.map({ $0.proposer }) where best.voters.allSatisfy({ $0 == leader }) && !cluster.isRemoved(proposer) {
-      for case .decision(proposer, .classicProposed(_, let reason)) in cluster.facts(proposingAt: proposer) {
-        findings.add([.wouldProposeClassic(node: proposer, reason: reason)], to: proposer)
-      }
-      findings.add(
-        facts(cluster.replica(of: proposer).map { $0.reasonToForward }), to: proposer)
-    }
-    for voter in voters where !best.voters.contains(voter) && (voter != leader || !cluster.faults(of: leader).isEmpty) {
-      if let refusal = best.refusals[voter] {
-        findings.add([.after(inputs: [best.input], claim: refusal.claim(about: voter, in: cluster))], to: voter)
-      }
-      findings.add(obstacles(at: voter, .fastVotes(index: 0), receiver: leader, term: replica.term), to: voter)
-      let isSaid: Bool = findings.rows[voter]?.contains(.wouldProposeClassic(node: voter, reason: .noLeader)) == true
-      findings.add(
-        facts(isSaid ? nil : .knowsNoLeader(node: voter))
-          + claims(cluster.faults(on: Link(from: best.proposer, to: voter), [.fastProposal])), to: voter)
-    }
-    // The leader has to receive the proposal too, so also list the faults on the link from the proposer to the leader.
-    findings.add(claims(cluster.faults(on: Link(from: best.proposer, to: leader), [.fastProposal])), to: best.proposer)
-  }
-}
-
-extension Replica {
-  fileprivate var reasonToForward: Claim {
-    awaitsMoveOffer && !hasStaleSlots ? .awaitsMoveOffer(node: id) : .wouldForward(node: id, hasStaleSlots: hasStaleSlots)
   }
 }

@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// Builds the per-node rows of an answer, which say why each voter has not been counted toward a quorum yet.
+// The rows of an answer say why each voter has not been counted toward a quorum yet.
 extension Question {
   /// Adds the progress toward a quorum, and a row for each voter that has not been counted yet.
   func addQuorum(_ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
@@ -12,56 +12,29 @@ extension Question {
   }
 
   func addRows(for voters: [NodeID], _ quorum: Quorum, at receiver: NodeID, to findings: inout Findings) {
-    let playout = Playout(cluster, counting: quorum, at: receiver)
-    let helpful: [WhyNot.Step] = findings.search.ways.flatMap { $0.steps }.filter { $0.isSent }
     for voter in voters where !quorum.hasCounted(voter, at: receiver, in: cluster) {
-      if voter == receiver {
-        findings.add(pendingWrites(of: voter) + facts(.fault(fault: .stalledDisk(voter))), to: voter)
-      } else {
-        let (lost, row): ([Claim], [Claim]) = (
-          lostAppend(to: voter, from: receiver, quorum), row(of: voter, quorum, at: receiver, helpful, playout)
-        )
-        findings.add(
-          lost + row.filter { lost.isEmpty || $0 != .nothingInFlight(node: voter, receiver: receiver, quorum: quorum) }, to: voter)
-      }
+      let claims =
+        voter == receiver ? pendingWrites(of: voter) + claims(.stalledDisk(voter), at: voter) : row(of: voter, quorum, at: receiver)
+      findings.add(claims, to: voter)
     }
   }
 
-  /// Explains why a voter has not been counted yet. To stay consistent with the solutions that the search found, the explanation cites
-  /// messages from those solutions where possible.
-  private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID, _ helpful: [WhyNot.Step], _ playout: Playout) -> [Claim] {
-    let steps: [WhyNot.Step] = helpful.filter { $0.producesReply(from: voter, to: receiver) }
-    // A voter's own read would start another round of heartbeats, but it is not what this round waits for.
-    let used: [InFlightMessage] = steps.compactMap { $0.message.flatMap(cluster.network.message) }.filter { $0.message.kind != .readIndex }
+  private func row(of voter: NodeID, _ quorum: Quorum, at receiver: NodeID) -> [Claim] {
     let term: Term = cluster.running(receiver)?.term ?? 0
     let related: [InFlightMessage] = cluster.network.messages.filter { quorum.concerns($0, of: voter, at: receiver, in: cluster) }
-    let reply: InFlightMessage? = (used + related).first {
-      $0.sender == voter && $0.message.term >= term && $0.message.kind != .fastProposal
+    let moving: [InFlightMessage] = related.filter { cluster.network.linkStatus(of: $0) == .inFlight }
+    func isReply(_ item: InFlightMessage) -> Bool {
+      item.sender == voter && item.message.term >= term && item.message.kind != .fastProposal
     }
     // A reply that is already in flight can still be counted, even if its sender has crashed since.
-    if let reply, cluster.network.linkStatus(of: reply) == .inFlight { return [.inFlight(message: reply)] }
-    let rejections: [Claim] = playout.verdicts(of: voter).filter {
-      if case .rejectsAppend(receiver, _) = $0 { quorum.requests.contains(.append) } else { false }
-    }.prefix(1).map { .wouldRespond(node: voter, verdict: $0, overtaking: nil) }
-    if steps.contains(where: { $0.message == nil }) { return pendingWrites(of: voter) }
-    if let item = used.first { return [.inFlight(message: item)] + rejections }
-    if case .deliver(let number)? = playout.origins[voter], let item = cluster.network.message(number),
-      item.link.to == voter || item.sender == voter && item.message.reject
-    {
-      return [.inFlight(message: item)] + rejections + pendingWrites(of: voter)
-    }
-    var missing: [Claim] = facts(.replyMissing(node: voter, receiver: receiver, quorum: quorum))
-    if case .fastVotes(let index) = quorum, let entry = cluster.node(voter)?.entry(at: index) {
-      missing += facts(.staleSlot(node: voter, index: index, value: EntryValue(entry)))
-    }
-    if playout.origins[voter] != nil {
-      return missing + pendingWrites(of: voter) + [.wouldCount(node: voter, receiver: receiver, quorum: quorum)]
-    }
-    let obstacles: [Claim] =
-      (reply.map { [.undeliverable(message: $0)] } ?? []) + obstacles(at: voter, quorum, receiver: receiver, term: term)
-    if !obstacles.isEmpty { return obstacles }
-    let item: InFlightMessage? = related.first { cluster.network.linkStatus(of: $0) == .inFlight } ?? related.first
-    return item.map(claims(about:)) ?? (missing.isEmpty ? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)] : missing)
+    if let reply = moving.first(where: isReply) { return [.inFlight(message: reply)] }
+    let lost: [Claim] = lostAppend(to: voter, from: receiver, quorum)
+    let stuck: [Claim] = related.first(where: isReply).map { [.undeliverable(message: $0)] } ?? []
+    let obstacles: [Claim] = stuck + obstacles(at: voter, quorum, receiver: receiver, term: term)
+    if !obstacles.isEmpty { return lost + obstacles }
+    if let request = moving.first ?? related.first { return lost + claims(about: request) }
+    if hasStored(quorum, at: voter, for: receiver) { return [.replyMissing(node: voter, receiver: receiver, quorum: quorum)] }
+    return lost.isEmpty ? [.nothingInFlight(node: voter, receiver: receiver, quorum: quorum)] : lost
   }
 
   /// Returns the reasons why a voter's reply cannot reach the receiver. They cover the voter's own state, and faults on the link between
@@ -73,15 +46,29 @@ extension Question {
     let links: [Fault] =
       cluster.faults(on: Link(from: receiver, to: voter), quorum.requests)
       + cluster.faults(on: Link(from: voter, to: receiver), quorum.replies)
-    return facts(.unrecorded(node: voter), cluster.node(voter).map { .higherTerm(node: voter, term: $0.currentHardState.term, than: term) })
-      + (needsDisk ? pendingWrites(of: voter) : []) + claims(own + links)
+    if cluster.node(voter)?.isUnknown == true { return absence(of: voter) + claims(links) }
+    return higherTerm(of: voter, than: term) + (needsDisk ? pendingWrites(of: voter) : []) + claims(own + links)
   }
 
-  /// Returns a claim about the first entry that was sent to the follower but never arrived. `quorum` must be a quorum of acknowledgements
-  /// for an index. Entries after that index are ignored.
+  private func hasStored(_ quorum: Quorum, at voter: NodeID, for receiver: NodeID) -> Bool {
+    guard let node = cluster.node(voter) else { return false }
+    return switch quorum {
+    case .acknowledgements(let index):
+      node.logEntry(at: index).map { $0.term == cluster.node(receiver)?.logEntry(at: index)?.term } == true
+    case .fastVotes(let index): node.slotEntries.contains { $0.index == index } && node.raft?.replica.isFresh(at: index) != false
+    case .votes, .confirmations: false
+    }
+  }
+
+  /// The follower's next entry, if the leader has sent it and no message has it any more.
   private func lostAppend(to id: NodeID, from leader: NodeID, _ quorum: Quorum) -> [Claim] {
     guard case .acknowledgements(let index) = quorum, let last = cluster.node(id)?.lastLogIndex, last < index else { return [] }
-    let candidates: [Claim] = (last + 1...min(index, last + 64)).map { .appendLost(node: id, leader: leader, index: $0) }
-    return candidates.first { $0.holds(in: cluster) }.map { [$0] } ?? []
+    // In the replicate state, the leader has already sent every entry between `match` and `next`.
+    guard let progress = cluster.progress(of: id, at: leader), progress.state == .replicate else { return [] }
+    let isSent: Bool = progress.match <= last && last + 1 < progress.next
+    let isInNetwork: Bool = cluster.network.messages.contains {
+      $0.link == Link(from: leader, to: id) && Quorum.acknowledgements(index: last + 1).concerns($0.message)
+    }
+    return isSent && !isInNetwork ? [.appendLost(node: id, leader: leader, index: last + 1)] : []
   }
 }

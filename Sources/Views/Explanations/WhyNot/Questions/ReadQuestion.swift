@@ -7,67 +7,38 @@ struct ReadQuestion: Question {
   let cluster: Cluster
   let number: Int
 
-  func investigate() -> Findings {
-    let goal = Goal(subject: .read(number))
+  var goal: Goal { Goal(subject: .read(number)) }
+
+  func investigate(_ findings: inout Findings) {
     let rule: Rule = cluster.settings.readMethod.rule
     if let answer = cluster.readAnswers.last(where: { $0.request.number == number }) {
-      return Findings(goal: goal, status: .happened, summary: [.readAnswered(answer: answer)], rule: rule)
+      return findings.conclude(.happened, [.readAnswered(answer: answer)], rule: rule)
     }
     guard let read = cluster.pendingRead(number), let node = cluster.node(read.node) else {
-      return Findings(goal: goal, status: .impossible, summary: facts(.readLost(read: number), .noSuchRead(read: number)))
+      return findings.conclude(.impossible, [number > cluster.readCount ? .noSuchRead(read: number) : .readLost(read: number)])
     }
-    var findings = Findings(goal: goal, summary: summary(of: read), rule: rule)
-    findings.add(facts(.fault(fault: .armedCrash(node.id))), to: node.id)
-    if read.index != nil {
-      findings.search = goal.search(in: cluster) { steps(in: $0, to: node.id, [.append, .heartbeat, .snapshot]) }
-      let links: [Fault] =
-        cluster.actingLeader.map { cluster.faults(on: Link(from: $0, to: node.id), [.append, .snapshot, .heartbeat]) } ?? []
-      findings.add(pendingWrites(of: node.id) + claims(cluster.faults(of: node.id) + links), to: node.id)
+    if let position = cluster.requestHistory.records.lastIndex(where: { $0.subject == .read(number: number) }) {
+      let status: RequestStatus = findings.finder.status(ofRequestAt: position)
+      if status.cause?.isOrdinary == false { findings.summary.append(.readStatus(read: number, status)) }
+    }
+    // A removed node is sent no more entries, and a node ignores a read index from a leader that has been removed.
+    findings.summary += nonMembership(of: node.id, at: cluster.leader)
+    if read.index == nil && cluster.leader != node.id { findings.summary += nonMembership(of: cluster.leader, at: node.id) }
+    findings.add(claims(.armedCrash(node.id), at: node.id), to: node.id)
+    if let index = read.index {
+      findings.rule = rule
+      findings.summary.append(.readAwaitsApply(read: number, node: node.id, index: index, applied: node.application.appliedIndex))
+      findings.add(pendingWrites(of: node.id) + claims(cluster.faults(of: node.id)), to: node.id)
     } else if let item = cluster.network.messages.first(where: { $0.message.carries(read) }) {
-      findings.rule = nil
-      findings.search = goal.search(in: cluster) { steps(in: $0, to: item.message.to, [.readIndex, .readIndexResponse]) }
-      if item.message.kind == .readIndex { addReturnPath(from: item.message.to, to: node.id, &findings) }
+      findings.summary += claims(about: item)
     } else if let leader = cluster.leader(queuing: read) {
       addQueued(read, at: leader, to: &findings)
-      addReturnPath(from: leader, to: node.id, &findings)
-    } else {
-      findings.rule = Claim.knowsNoLeader(node: node.id).holds(in: cluster) ? .throughLeader : nil
-      findings.search = goal.search(in: cluster)
+      findings.summary += lostLeadership(of: leader)
+    } else if cluster.leader != nil && !missingLeader(at: node.id).isEmpty {
+      findings.rule = .throughLeader
+      findings.summary += missingLeader(at: node.id)
     }
-    return findings
   }
-
-  /// Says what the read is waiting for, without searching for a way forward.
-  private func summary(of read: ReadRequest) -> [Claim] {
-    // A node ignores a read index from a leader that has been removed.
-    let ignored: NodeID? = read.index == nil && cluster.leader != read.node ? cluster.leader : nil
-    // A removed node is sent no more entries, so it never applies its read index.
-    let removal = facts(cluster.leader.map { .notMember(node: read.node, viewer: $0) })
-    let start: [Claim] = [.notYet(subject: .read(number))] + removal + facts(ignored.map { .notMember(node: $0, viewer: read.node) })
-    if let index = read.index {
-      let applied: LogIndex = cluster.node(read.node)?.application.appliedIndex ?? 0
-      return start + [.readAwaitsApply(read: number, node: read.node, index: index, applied: applied)] + facts(.noLeader)
-    }
-    if let item = cluster.network.messages.first(where: { $0.message.carries(read) }) { return start + claims(about: item) }
-    if let leader = cluster.leader(queuing: read) {
-      let held = facts(cluster.index(holding: read, at: leader).map { .readHeld(read: number, leader: leader, index: $0) })
-      return start
-        + facts(.readAwaitsQuorum(read: number, leader: leader), .readAwaitsNoop(read: number, leader: leader, noop: noop(of: leader)))
-        + held
-        + lostLeadership(of: leader)
-    }
-    let link: [Fault] =
-      cluster.replica(of: read.node).map { replica in
-        cluster.faults(on: Link(from: read.node, to: replica.leader), [.readIndex])
-          + cluster.faults(on: Link(from: replica.leader, to: read.node), [.readIndexResponse])
-      } ?? []
-    return start + [.readDropped(read: number, retryTicks: cluster.settings.electionTicks)]
-      + (removal.isEmpty ? facts(.notMember(node: read.node, viewer: read.node)) : [])
-      + facts(cluster.leader == nil ? .noLeader : .knowsNoLeader(node: read.node))
-      + claims(link)
-  }
-
-  private func noop(of leader: NodeID) -> LogIndex { cluster.replica(of: leader)?.leadership?.fast.noop ?? 0 }
 
   func action(in state: Cluster) -> Input? {
     guard let leader = state.leader, let node = state.pendingRead(number)?.node else { return nil }
@@ -79,30 +50,18 @@ struct ReadQuestion: Question {
   }
 
   private func addQueued(_ read: ReadRequest, at leader: NodeID, to findings: inout Findings) {
-    guard let round = cluster.round(confirming: read, at: leader) else {
+    if let round = cluster.round(confirming: read, at: leader) {
+      findings.rule = .readIndex
+      findings.summary.append(.readAwaitsQuorum(read: number, leader: leader))
+      addQuorum(.confirmations(round: round), at: leader, to: &findings)
+    } else if let released = cluster.index(holding: read, at: leader) {
+      findings.rule = .e6
+      findings.summary.append(.readHeld(read: number, leader: leader, index: released))
+      addQuorum(.acknowledgements(index: released), at: leader, to: &findings)
+    } else if let noop = cluster.replica(of: leader)?.leadership?.fast.noop {
       findings.rule = cluster.settings.fastPath ? .r16 : .noop
-      let released = cluster.index(holding: read, at: leader)
-      if released != nil { findings.rule = .e6 }
-      findings.search = findings.goal.search(in: cluster) { CandidateSteps.replication(in: $0, at: leader) }
-      return addQuorum(.acknowledgements(index: released ?? noop(of: leader)), at: leader, to: &findings)
-    }
-    findings.rule = .readIndex
-    findings.search = findings.goal.search(in: cluster) { state in
-      CandidateSteps(cluster: state, receiver: leader, direct: [.heartbeatResponse], answered: [.heartbeat]).steps { next in
-        guard let replica = next.replica(of: leader), let reads = replica.leadership?.readOnly else { return [] }
-        return [UInt64(reads.pending.count)] + replica.tracker.voterNodes.map(reads.acknowledged)
-      }
-    }
-    addQuorum(.confirmations(round: round), at: leader, to: &findings)
-  }
-
-  private func addReturnPath(from leader: NodeID, to node: NodeID, _ findings: inout Findings) {
-    findings.add(claims(cluster.faults(on: Link(from: leader, to: node), [.readIndexResponse])), to: node)
-  }
-
-  private func steps(in state: Cluster, to receiver: NodeID, _ kinds: [MessageKind]) -> [WhyNot.Step] {
-    CandidateSteps(cluster: state, receiver: receiver, direct: kinds).steps { next in
-      [next.node(receiver)?.application.appliedIndex ?? 0, UInt64(next.readAnswers.count)]
+      findings.summary.append(.readAwaitsNoop(read: number, leader: leader, noop: noop))
+      addQuorum(.acknowledgements(index: noop), at: leader, to: &findings)
     }
   }
 }

@@ -8,50 +8,22 @@ extension WhyNot {
     package var commands: [String]
     /// The inputs that the commands apply, one for each event.
     package var inputs: [Input]
+    /// How many of the commands come before the first step.
+    package var openingCount: Int
     var result: GoalOutcome
 
     /// What is true after the last command, such as `S2 is elected`.
     package var outcome: String { result.text }
-    package var text: String { text(openingWith: "Run") }
-
-    func text(openingWith verb: String) -> String { "\(verb) \(list(commands.map { "`\($0)`" })). Then \(outcome)." }
+    package var text: String { "Run \(list(commands.map { "`\($0)`" })). Then \(outcome)." }
   }
 }
 
 extension WhyNot.Advice {
-  /// A solution with more commands than this gives way to delivering the messages in order, which takes one command.
-  private static let deliveryCountMax: Int = 3
   /// Fewer consecutive steps than this are spelled out, which tells the user more than `step` does.
   private static let stepCountMin: Int = 3
 
-  /// Turns the best result of a search into commands. Nil if the search found no way to reach the goal.
-  init?(_ search: SearchResult, goal: Goal, in run: Run) {
-    var plan = Rehearsal(run.cluster)
-    // A reply that is already in flight takes one command, whereas an older request takes two.
-    let direct: WhyNot.Solution? = search.ways.first { $0.steps.count == 1 && $0.steps[0].answerTo == nil }
-    if let way = direct ?? search.ways.first {
-      for input in search.opening { plan.take(input) }
-      var inOrder: Rehearsal = plan
-      for step in way.steps { plan.complete(step) }
-      self.init(typing: plan.inputs, goal: goal, in: run)
-      guard commands.count > search.opening.count + Self.deliveryCountMax, inOrder.deliverEverything(),
-        let other = Self(typing: inOrder.inputs, goal: goal, in: run)
-      else { return }
-      if other.result.replaced == nil && other.result.severity <= result.severity && other.commands.count < commands.count { self = other }
-      return
-    }
-    if let remedy = search.remedy {
-      remedy.perform(on: &plan, goal: goal)
-    } else if let wait = search.wait, wait.isEnough {
-      plan.wait(ticks: wait.ticks)
-    } else {
-      return nil
-    }
-    self.init(typing: plan.inputs, goal: goal, in: run)
-  }
-
   /// Types the inputs on a copy of the run until the goal is decided, so that the outcome is the one that the user will see.
-  private init?(typing planned: [Input], goal: Goal, in start: Run) {
+  init?(typing planned: [Input], goal: Goal, in start: Run) {
     var run: Run = start
     var groups: [(inputs: [Input], areSteps: Bool)] = []
     for input in planned where !goal.isDecided(in: run.cluster) {
@@ -76,7 +48,8 @@ extension WhyNot.Advice {
         spelled += group.inputs
       }
     }
-    self.init(commands: commands + Self.spell(spelled), inputs: groups.flatMap { $0.inputs }, result: result)
+    let openingCount: Int = groups[0].areSteps ? 0 : Self.spell(groups[0].inputs).count
+    self.init(commands: commands + Self.spell(spelled), inputs: groups.flatMap { $0.inputs }, openingCount: openingCount, result: result)
   }
 
   private static func spell(_ inputs: [Input]) -> [String] {

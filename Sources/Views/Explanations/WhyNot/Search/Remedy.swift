@@ -2,94 +2,125 @@ import Raft
 import Runs
 import Simulation
 
-/// A way to get a stuck cluster moving again: the faults to undo, followed by the commands to run.
+/// A way to decide a goal, which a copy of the cluster has gone.
 struct Remedy: Hashable, Sendable {
-  var faults: [Fault]
-  var actions: [Input]
-  /// The number of ticks to wait before each action. Zero means that the action runs immediately, before any message is delivered.
-  var pauses: [Int] = []
-  var outcome: GoalOutcome
+  /// The faults that it begins by undoing.
+  let faults: [Fault]
+  /// Its other commands, apart from letting time pass.
+  let actions: [Input]
+  /// All of its inputs, one for each event.
+  let inputs: [Input]
+  let outcome: GoalOutcome
+}
 
+/// Finds the remedy that asks least of the user: waiting, a command, or repairs and then commands.
+struct RemedySearch {
   private static let actionCountMax: Int = 10
-  /// The maximum number of events to simulate while minimizing the list of faults to undo.
+  /// The maximum number of events to simulate while leaving out faults that can stay.
   private static let shrinkEventCountMax: Int = 2500
 
-  /// Searches for a way to reach the goal by undoing the suspected faults or, if that fails, all faults. The search then tries to minimize
-  /// the list of faults to undo.
-  ///
-  /// - Parameters:
-  ///   - isStrict: Whether to reject a remedy that commits a value other than the expected one.
-  ///   - action: Returns the next command to run when the cluster has settled without reaching the goal.
-  static func find(in cluster: Cluster, goal: Goal, suspects: [Fault], isStrict: Bool, action: (Cluster) -> Input?) -> Remedy? {
-    let all: [Fault] = cluster.faults
-    let harmless: [Fault] = all.withoutArmedCrashes
-    var tried: [[Fault]] = []
-    var cost: Int = 0
-    func attempt(_ faults: [Fault]) -> Remedy? {
-      if tried.contains(faults) { return nil }
-      tried.append(faults)
-      let remedy: Remedy? = run(faults, on: cluster, goal: goal, cost: &cost) { state, done in
-        // Never run the same action twice in a row, unless it is a proposal.
-        guard let next = action(state) else { return nil }
-        if case .propose = next { return state.isSettled || done.isEmpty ? next : nil }
-        return done.last == next ? nil : next
+  private let goal: Goal
+  private let shortcuts: [[Input]]
+  private let suspects: [Fault]
+  private let action: (Cluster) -> Input?
+  private var experiment: FaultExperiment
+  private var cost: Int = 0
+
+  private(set) var best: Remedy?
+  /// What comes of doing nothing. Nil if that decides nothing soon.
+  private(set) var waiting: (outcome: GoalOutcome, ticks: Int)?
+  /// Whether the best remedy works only if the run is stepped, which gets around slow links and drifting clocks.
+  private(set) var isHeldUpByTiming: Bool = false
+
+  private var cluster: Cluster { experiment.cluster }
+  var isComplete: Bool { !cluster.isTooBusyToSearch }
+
+  /// - Parameter action: Returns the next command to run when the cluster has settled without reaching the goal.
+  init(for findings: Findings, action: @escaping (Cluster) -> Input?) {
+    goal = findings.goal
+    shortcuts = findings.shortcuts
+    suspects = findings.stateClaims.compactMap { $0.namedFault }
+    experiment = findings.finder.experiment
+    self.action = action
+  }
+
+  mutating func run() {
+    guard isComplete else { return }
+    wait()
+    for inputs in shortcuts where best.map(isIdeal) != true {
+      let end = experiment[after: inputs].play(atMost: 0, until: goal.isDecided)
+      guard let outcome = goal.outcome(from: cluster, to: end.state) else { continue }
+      keepIfBetter(Remedy(faults: [], actions: inputs, inputs: experiment[after: inputs].inputs(upTo: end), outcome: outcome))
+    }
+    if best?.outcome.harm != 0 { repair() }
+    guard let best, !cluster.unusualTimings.isEmpty else { return }
+    var played = Future(cluster, after: best.faults.repairs + best.actions, isTimed: true)
+    isHeldUpByTiming = played.firstTick(where: goal.isDecided) == nil && best.actions.count <= 1
+    if isHeldUpByTiming { waiting = nil }
+  }
+
+  private func isIdeal(_ remedy: Remedy) -> Bool { remedy.outcome.harm == 0 && !goal.isOnlyFilled(by: remedy.outcome) }
+
+  private mutating func keepIfBetter(_ remedy: Remedy?) {
+    guard let remedy else { return }
+    if best.map({ remedy.outcome.harm < $0.outcome.harm || isIdeal(remedy) && !isIdeal($0) }) ?? true { best = remedy }
+  }
+
+  private mutating func wait() {
+    // Nodes without a quorum may yet learn of a configuration in which they have one.
+    let mayGainQuorum: Bool = cluster.actingLeader == nil && cluster.nodes.contains { $0.uncommittedChange != nil }
+    let end = experiment[after: []].play(toward: goal, idleTicksMax: mayGainQuorum ? .max : 2 * cluster.settings.electionTicks)
+    guard let outcome = goal.outcome(from: cluster, to: end.state) else { return }
+    let inputs: [Input] = experiment[after: []].inputs(upTo: end)
+    best = Remedy(faults: [], actions: [], inputs: inputs, outcome: outcome)
+    let needsRestart: Bool = inputs.contains { if case .restart = $0 { true } else { false } }
+    if !needsRestart { waiting = (outcome, end.number) }
+  }
+
+  /// Undoes the faults that the answer names or, if that fails, all of them. Then leaves out those that can stay.
+  private mutating func repair() {
+    let harmless: [Fault] = cluster.faults.withoutArmedCrashes
+    // A new proposal could fill an index too, but would leave the value that waits for it where it is.
+    let isValueWaiting: Bool = !cluster.pendingProposals.isEmpty
+    for mayAct in isValueWaiting ? [false, true] : [true] {
+      for faults in [harmless.filter(suspects.contains), harmless, cluster.faults] {
+        guard var found = attempt(faults, mayAct: mayAct), best == nil || found.outcome.replaced == nil else { continue }
+        cost = 0
+        for fault in faults.reversed() where cost < Self.shrinkEventCountMax {
+          guard let smaller = attempt(found.faults.filter { $0 != fault }, mayAct: mayAct) else { continue }
+          let isAsGood: Bool = smaller.outcome.harm <= found.outcome.harm && (isIdeal(smaller) || !isIdeal(found))
+          if isAsGood && smaller.actions.count <= found.actions.count { found = smaller }
+        }
+        keepIfBetter(found)
+        if found.outcome.replaced == nil { return }
       }
-      return isStrict && remedy?.outcome.replaced != nil ? nil : remedy
-    }
-    guard var best = attempt(harmless.filter(suspects.contains)) ?? attempt(harmless) ?? attempt(all) else { return nil }
-    cost = 0
-    for fault in best.faults.reversed() where cost < shrinkEventCountMax {
-      if let smaller = attempt(best.faults.filter { $0 != fault }), smaller.actions.count <= best.actions.count,
-        smaller.outcome.replaced == nil || best.outcome.replaced != nil
-      {
-        best = smaller
-      }
-    }
-    for position in best.pauses.indices {
-      var quicker: Remedy = best
-      quicker.pauses[position] = 0
-      if quicker.replay(on: cluster, goal: goal) == best.outcome { best = quicker }
-    }
-    return best.faults.isEmpty && best.actions.isEmpty ? nil : best
-  }
-
-  /// Returns the remedy that consists of running the actions at once, or nil if they don't decide the goal.
-  static func acting(_ actions: [Input], in cluster: Cluster, goal: Goal) -> Remedy? {
-    var future = Rehearsal(cluster.applying(actions))
-    future.wait(idleTicksMax: cluster.settings.heartbeatTicks + 1, until: goal.isDecided)
-    return goal.outcome(from: cluster, to: future.state).map { outcome in
-      Remedy(faults: [], actions: actions, pauses: actions.map { _ in 0 }, outcome: outcome)
     }
   }
 
-  /// Applies this remedy to a copy of the cluster and returns the outcome.
-  func replay(on cluster: Cluster, goal: Goal) -> GoalOutcome? {
-    var future = Rehearsal(cluster)
-    perform(on: &future, goal: goal)
-    return goal.outcome(from: cluster, to: future.state)
-  }
-
-  func perform(on target: inout Rehearsal, goal: Goal) {
-    for input in faults.repairs { target.take(input) }
-    for (pause, action) in zip(pauses, actions) {
-      if pause > 0 { target.wait(ticks: pause) }
-      target.take(action)
-    }
-    target.wait(idleTicksMax: target.state.settings.heartbeatTicks + 1, until: goal.isDecided)
-  }
-
-  private static func run(_ faults: [Fault], on start: Cluster, goal: Goal, cost: inout Int, next: (Cluster, [Input]) -> Input?) -> Remedy?
-  {
-    var future = Rehearsal(start.applying(faults.repairs))
+  private mutating func attempt(_ faults: [Fault], mayAct: Bool) -> Remedy? {
+    var opening: [Input] = faults.repairs
     var actions: [Input] = []
-    var pauses: [Int] = []
-    defer { cost += future.state.eventCount - start.eventCount }
-    while future.wait(idleTicksMax: start.settings.heartbeatTicks + 1, until: goal.isDecided) != .reached {
-      guard actions.count < actionCountMax, future.state.isQuorumAlive, let action = next(future.state, actions) else { return nil }
-      actions.append(action)
-      pauses.append(future.tickCount)
-      future = Rehearsal(future.state.applying([action]))
+    while true {
+      let end = experiment[after: opening].play(toward: goal, idleTicksMax: cluster.settings.heartbeatTicks + 1)
+      let inputs: [Input] = experiment[after: opening].inputs(upTo: end)
+      cost += inputs.count
+      if let outcome = goal.outcome(from: cluster, to: end.state) {
+        return Remedy(faults: faults, actions: actions, inputs: inputs, outcome: outcome)
+      }
+      guard mayAct, actions.count < Self.actionCountMax, let next = nextAction(in: end.state, after: actions) else { return nil }
+      // The first action may not need the wait before it.
+      let atOnce: [Input] = faults.repairs + [next]
+      let isPrompt: Bool = actions.isEmpty && experiment.firstTick(after: atOnce, atMost: 0, where: goal.isReached) != nil
+      opening = isPrompt ? atOnce : inputs + [next]
+      actions.append(next)
     }
-    return goal.outcome(from: start, to: future.state).map { Remedy(faults: faults, actions: actions, pauses: pauses, outcome: $0) }
+  }
+
+  private func nextAction(in state: Cluster, after done: [Input]) -> Input? {
+    guard state.isQuorumAlive else { return nil }
+    // The nodes whose timers expire first may keep failing, so the one with the best log campaigns.
+    guard let next = state.leader == nil ? state.referenceNode.map(Input.campaign) : action(state) else { return nil }
+    if case .propose = next { return state.isSettled || done.isEmpty ? next : nil }
+    return done.last == next ? nil : next
   }
 }

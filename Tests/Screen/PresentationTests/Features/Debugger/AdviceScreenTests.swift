@@ -8,7 +8,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=35110 recommended")).run))
     driver.type("K2p\n3p\n}}")
     let answer = driver.application.run.whyNot(.fastTrack).lines.joined(separator: "\n")
-    #expect(answer.contains("without a current leader") && !answer.contains("that fixed"), "\(answer)")
+    #expect(answer.contains("without a current leader") && answer.contains("Waiting is enough"), "\(answer)")
   }
 
   @Test(arguments: ["", ":restart 2\n"]) func aNodeKnowsWhatItHasApplied(ending: String) throws {
@@ -22,7 +22,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster nodes=4 seed=31988 fast")).run))
     driver.type(":slow 4 150\n:propose 2 x\n}}}:read 3 k\n}}}:settle\n:cut 1>2\n:propose 2 y\n}}}}:wait 3000\n")
     let answer = driver.application.run.whyNot(.elect(2)).lines.joined(separator: "\n")
-    #expect(answer.contains("its own log is more up to date") && !answer.contains("could win"), "\(answer)")
+    #expect(answer.contains("a more up-to-date log") && !answer.contains("could win"), "\(answer)")
   }
 
   @Test func anIndexThatNobodyHasProposedIsNoTopic() throws {

@@ -221,13 +221,13 @@ import Testing
     let driver = try ScreenDriver()
     driver.type("FEp\nLPL")
     let text = driver.picture(80, 24)
-    #expect(text.contains("Paper's rules") && text.contains("Classic Raft"))
-    #expect(text.contains("commits: fast 3/3, classic 3/3"))
-    for words in ["the recommended settings win: mean", "classic Raft wins by 43 ms"] { #expect(text.contains(words), "\(text)") }
-    #expect(driver.shows("the paper's rules win by 10 ms"))
+    #expect(text.contains("Fast Raft") && text.contains("Classic Raft"))
+    #expect(text.contains("committed: Fast Raft 3/3, classic 3/3"))
+    for words in ["Raft wins: mean", "classic Raft wins by 43 ms"] { #expect(text.contains(words), "\(text)") }
+    #expect(driver.shows("Fast Raft wins by 10 ms"))
     // Switch the comparison of the two tracks from milliseconds to message delays, then rerun it from the start.
     driver.type("a")
-    #expect(driver.picture(80, 24).contains("a for time") && driver.shows("the paper's rules win by 1 delay"))
+    #expect(driver.picture(80, 24).contains("a for time") && driver.shows("Fast Raft wins by 1 delay"))
     driver.type("ag")
     #expect(driver.picture(80, 24).contains("Press Space or l to start."))
     driver.type("LLL")

@@ -101,7 +101,7 @@ struct LessonPageTests {
       """
     let seen = try Browser.report(from: RacePageExport.text(of: race, title: "a race"), script: script)
     let ahead = try #require(race.rows.first?.marginMicroseconds) / 1000
-    #expect(seen[0].contains("The paper's rules win by \(ahead) ms.") && seen[0].contains("Fell back") && !seen[1].contains("rules win"))
+    #expect(seen[0].contains("Fast Raft wins by \(ahead) ms.") && seen[0].contains("Fell back") && !seen[1].contains("Raft wins"))
     #expect(seen[2].contains("S2→all propose x") && seen[3].contains("S2→S1 forward x") && !seen[2].contains("commits x"))
     #expect(!seen[4].hasPrefix("0 ms"))
   }

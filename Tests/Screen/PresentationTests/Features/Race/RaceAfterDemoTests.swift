@@ -30,7 +30,7 @@ import Testing
       expectNoComplaint(driver, key)
       #expect(
         driver.picture(160, 60).contains(
-          /the recommended settings (win|and your settings tie)|your settings and the recommended settings tie/) && !driver.shows("slower"))
+          /Over 2 requests, (Fast Raft wins|(your|the recommended) settings win)/) && !driver.shows("slower"))
     }
   }
 

@@ -19,7 +19,7 @@ import Testing
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     driver.type("FPLE")
     for isRecommended in [startsRecommended, !startsRecommended, startsRecommended] {
-      #expect(driver.shows(isRecommended ? "lane: recommended" : "lane: paper's rules"))
+      #expect(driver.shows(isRecommended ? "lane: recommended" : "lane: Fast Raft"))
       #expect(driver.picture(200, 60).contains(isRecommended ? " moved " : " retried "))
       driver.type("r")
     }

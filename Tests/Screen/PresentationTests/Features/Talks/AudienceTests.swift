@@ -13,7 +13,7 @@ import Testing
     driver.type(keys)
     let picture = driver.picture(100, 30)
     for text in [
-      "classic Raft wins by 216 ms", "the paper's rules win by \(margin)", "it lost index 2", "the recommended settings win: mean",
+      "classic Raft wins by 216 ms", "Fast Raft wins by \(margin)", "it lost index 2", "Raft wins: mean",
     ] {
       #expect(picture.contains(text), "\(picture)")
     }

@@ -211,6 +211,6 @@ import Testing
     let driver = try ScreenDriver()
     driver.type("F ")
     _ = playToEnd(driver)
-    #expect(driver.shows("both clusters are idle") && driver.shows("The recommended settings win"))
+    #expect(driver.shows("both clusters are idle") && driver.shows("Fast Raft wins"))
   }
 }

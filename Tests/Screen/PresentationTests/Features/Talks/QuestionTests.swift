@@ -66,7 +66,7 @@ import UserFiles
     #expect(picture.contains(/FAST +\d+ +\d+% +3\d ms/))
     #expect(picture.contains(/at leader +\d+ +\d+% +2\d ms/))
     let comparison = try #require(
-      driver.words().firstMatch(of: /Mean of 50 waits: recommended (\d+ ms), paper's rules \d+ ms, classic (\d+ ms)/))
+      driver.words().firstMatch(of: /Mean of 50 waits: recommended (\d+ ms), Fast Raft \d+ ms, classic (\d+ ms)/))
     #expect(picture.contains(/fast keeps up +\d+ +3\d ms/))
     driver.type("F")
     #expect(driver.words().contains("win: mean \(comparison.1) against \(comparison.2) in classic Raft"))
@@ -139,7 +139,7 @@ import UserFiles
 
   @Test("A race opens with the run's result, and its far node is that result's proposer") func race() {
     driver.type("4p\n}}FE")
-    #expect(driver.shows("from S4: the paper's rules win by"))
+    #expect(driver.shows("from S4: Fast Raft wins by"))
     driver.type("knn")
     #expect(picture.contains("S4 is far"))
     #expect(picture.contains(/x classic .* 15\d ms/))
@@ -148,8 +148,8 @@ import UserFiles
   @Test("A race repeats a load on both tracks") func raceOfLoad() {
     driver.command("load 30 with crashes")
     driver.type("F")
-    #expect(picture.contains("commits: fast 29/30, classic 22/30"))
-    #expect(driver.words().contains("Unanswered: classic Raft 8, paper's rules 1,"))
+    #expect(picture.contains("committed: Fast Raft 29/30, classic 22/30"))
+    #expect(driver.words().contains("Unanswered: classic Raft 8, Fast Raft 1,"))
   }
 
   @Test("A race with a slow node comes to an end, although a heartbeat is always in flight") func raceWithSlowNode() {

@@ -16,7 +16,7 @@ extension DialogLine {
   }
 
   /// Replaces the backticks around each command. Those inside a quoted value belong to the user.
-  private static func markingCommands(in line: StyledText) -> StyledText {
+  static func markingCommands(in line: StyledText) -> StyledText {
     var result = StyledText()
     var isQuoted = false
     for span in line.spans {

@@ -15,12 +15,15 @@ extension ScreenVerb {
   /// Opens the view that answers a question. Without a subject, it is about the newest request that has no answer.
   private static func answer(to question: String, _ session: Session, _ context: RenderContext) -> [ScreenAction] {
     guard let run = session.run else { return [] }
-    if question.isEmpty { return run.newestUnansweredRequest.map { ScreenAction.following(row: $0, in: run) } ?? [.main(.why)] }
-    if let request = run.requestID(askedAbout: unquoted(question)) { return [.followRequest(request)] }
+    func open(_ subject: Account.Subject) -> [ScreenAction] {
+      context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(about: subject, in: run, context))]
+    }
+    if question.isEmpty { return run.newestUnansweredRequest == nil ? [.main(.why)] : [.main(.whyNot)] }
+    if let request = run.requestID(askedAbout: unquoted(question)) { return open(.request(request)) }
     do {
       switch try WhyQuestion(words: question.split(separator: " ").map { String($0) }, in: run) {
       case .event(let event, _): return WhyOverlay.open(at: event, run, context.keys)
-      case .notYet(let subject): return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(about: subject, in: run, context))]
+      case .notYet(let subject): return open(.goal(subject))
       }
     } catch { return [.problem(error.message)] }
   }

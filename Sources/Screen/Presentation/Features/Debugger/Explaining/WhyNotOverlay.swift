@@ -7,29 +7,32 @@ import Runs
 import Simulation
 import TerminalUI
 
-/// Explains why something, such as a commit, has not happened yet. Shows the commands that would make it happen, what is required, which
-/// nodes are blocked and why, and every request that is still waiting.
+/// Shows the ``Account`` of a request, a node or an index: what happened to it, where it stands, and what would help.
 struct WhyNotOverlay: ListDialog {
   static let place = "what is missing"
   static let allKeyHints =
     [
-      KeyHintSpec(.nextPane, label: "next topic"), KeyHintSpec(.choose, label: "do it"),
-      KeyHintSpec(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "next topic", place: .help),
+      KeyHintSpec(.nextPane, label: "next subject"), KeyHintSpec(.choose, label: "do it"),
+      KeyHintSpec(.rowDown, .rowUp, .columnLeft, .columnRight, .previousPane, label: "next subject", place: .help),
     ] + KeyHintSpec.view(openedBy: .whyNot)
   static let openingKey = OpeningKey(
     [.character("W")], .whyNot, .view, "why not",
-    "Explain what is blocking a commit, an election or the fast track."
+    "Explain why a value is lost or waiting, or what is blocking an election or the fast track."
   ) { context in
     guard let run = context.source.run else { return WhyOverlay.openingKey.screenActions(context) }
     return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(run, context))]
   }
 
-  private static let waitingCountMax: Int = 100
+  /// The view shows only so many of the latest happenings, to leave room for what would help.
+  private static let pastCountMax: Int = 3
+  /// The same for a request that has ended, whose past is most of the answer.
+  private static let endedPastCountMax: Int = 6
+  private static let marginWidth: Int = "Before  ".count
 
-  private var subjects: [GoalSubject]
+  private var subjects: [Account.Subject]
+  private var names: [String]
   /// The answer about the selected subject. Each takes a search, so the others wait until they are selected.
-  private var subject: WhyNot
-  private var waiting: (texts: [String], omittedCount: Int)
+  private var account: Account
   /// Whether the user has picked the subject. Until then, the most pressing one is shown.
   private var hasChosen: Bool = false
   /// What the answers were made for.
@@ -38,26 +41,23 @@ struct WhyNotOverlay: ListDialog {
   var cursor = ListCursor()
 
   /// - Parameter kept: A subject to stay with, so that the user sees it happen.
-  private init(_ run: Run, keeping kept: GoalSubject? = nil, _ context: RenderContext) {
-    let open = Self.questions(in: run, context)
+  private init(_ run: Run, keeping kept: Account.Subject? = nil, _ context: RenderContext) {
+    let open = Self.subjects(in: run, context)
     let selected = kept ?? open[0]
     subjects = open.contains(selected) ? open : [selected] + open
-    subject = run.whyNot(selected)
-    waiting = run.waitingRequests(countMax: Self.waitingCountMax)
+    names = subjects.map(run.name)
+    account = Account(of: selected, in: run)
     asked = (run.bookmark, context.ui.selectedNode, context.news?.lead.event)
     cursor.selected = subjects.firstIndex(of: selected) ?? 0
   }
 
-  init(about subject: GoalSubject, in run: Run, _ context: RenderContext) {
+  init(about subject: Account.Subject, in run: Run, _ context: RenderContext) {
     self.init(run, keeping: subject, context)
     hasChosen = true
   }
 
-  /// The followed request's question comes first, in place of any other by the same name.
-  private static func questions(in run: Run, _ context: RenderContext) -> [GoalSubject] {
-    let open = run.openQuestions(about: context.ui.selectedNode)
-    guard let own = context.followed?.reader.question(in: run) else { return open }
-    return [own] + open.filter { name(of: $0) != name(of: own) }
+  private static func subjects(in run: Run, _ context: RenderContext) -> [Account.Subject] {
+    run.whySubjects(about: context.ui.selectedNode, following: context.followed?.life.id)
   }
 
   mutating func follow(_ context: RenderContext) {
@@ -67,8 +67,8 @@ struct WhyNotOverlay: ListDialog {
     let isQuiet = (context.ui.isPlaying || run.isAtLiveHead) && asked.newsEvent == context.news?.lead.event
     guard run.bookmark != asked.place, !isQuiet else { return }
     let selected = subjects[cursor.selected]
-    let isStillOpen = Self.questions(in: run, context).contains(selected)
-    let isAwaited = !subject.hasHappened && run.branch == asked.place.branch && run.cursor > asked.place.event
+    let isStillOpen = Self.subjects(in: run, context).contains(selected)
+    let isAwaited = account.diagnosis?.hasHappened == false && run.branch == asked.place.branch && run.cursor > asked.place.event
     let staysWithSubject = isStillOpen ? hasChosen : isAwaited
     let hadChosen = hasChosen
     self = WhyNotOverlay(run, keeping: staysWithSubject ? selected : nil, context)
@@ -76,13 +76,13 @@ struct WhyNotOverlay: ListDialog {
   }
 
   var keyHints: [KeyHintSpec] {
-    Self.allKeyHints.map { $0.actions == [.choose] && subject.advice == nil ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0 }
+    Self.allKeyHints.map { $0.actions == [.choose] && account.advice == nil ? KeyHintSpec(.choose, label: $0.label, place: .help) : $0 }
   }
 
   mutating func select(_ row: Int, _ context: RenderContext) -> [ScreenAction] {
     cursor.selected = row
     hasChosen = true
-    if let run = context.source.run { subject = run.whyNot(subjects[row]) }
+    if let run = context.source.run { account = Account(of: subjects[row], in: run) }
     return []
   }
 
@@ -90,7 +90,8 @@ struct WhyNotOverlay: ListDialog {
   func isChosenByClick(_ row: Int) -> Bool { false }
 
   func choose(_ context: RenderContext) -> [ScreenAction] {
-    let current = context.source.bookmark == asked.place ? subject : context.source.run?.whyNot(subjects[cursor.selected])
+    let current =
+      context.source.bookmark == asked.place ? account : context.source.run.map { Account(of: subjects[cursor.selected], in: $0) }
     return current?.advice.map { [.pause, .followAdvice($0)] } ?? [.problem("There are no commands to run.")]
   }
 
@@ -109,53 +110,57 @@ struct WhyNotOverlay: ListDialog {
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
-    let causes = subject.mainCauses.map { " " + $0 }.joined()
-    var lines: [DialogLine] = [tabs, .blank, .reason(StyledText(subject.conclusion, .title, .bold) + StyledText(causes))]
-    if let outlook = subject.outlook { lines.append(.reason(StyledText(outlook))) }
-    if let advice = subject.advice { lines += Self.lines(of: advice, verb: subject.adviceVerb, width: room.width) }
-    let details = subject.details.map { DialogLine.item(StyledText("  " + $0)) }
-    let fates = subject.fates.map { DialogLine.reason(StyledText($0)) }
-    for section in [details, fates] where !section.isEmpty { lines += [.blank] + section }
-    if !waiting.texts.isEmpty { lines += [.blank, .paragraph(StyledText("Still waiting", .dim))] }
-    lines += waiting.texts.map { .item(StyledText("  " + $0)) }
-    if waiting.omittedCount > 0 { lines.append(.item(StyledText("  and \(waiting.omittedCount) more", .dim))) }
-    if let rule = subject.rule { lines += [.blank, .reason(StyledText(rule.citation, .explanation))] }
+    let standing = StyledText(account.conclusion, .title, .bold) + StyledText(account.causes.map { " " + $0 }.joined())
+    var help: [StyledText] = account.outlook.map { [StyledText($0)] } ?? []
+    if let advice = account.advice { help += Self.lines(of: advice, width: room.width - Self.marginWidth) }
+    var lines: [DialogLine] = [tabs, .blank] + Self.part("Before", past) + Self.part("Now", [standing]) + Self.part("Next", help)
+    if let diagnosis = account.diagnosis {
+      let details = diagnosis.details.map { DialogLine.item(StyledText("  " + $0)) }
+      let fates = diagnosis.fates.map { DialogLine.reason(StyledText($0)) }
+      let rule = diagnosis.rule.map { [DialogLine.reason(StyledText($0.citation, .explanation))] } ?? []
+      for section in [details, fates, rule] where !section.isEmpty { lines += [.blank] + section }
+    }
     let age = context.source.bookmark == asked.place ? "" : ", as of event \(asked.place.event)"
-    return DialogContent(title: title + age, body: lines, buttons: subject.advice == nil ? [] : [(.choose, "Do it")])
+    return DialogContent(title: title + age, body: lines, buttons: account.advice == nil ? [] : [(.choose, "Do it")])
+  }
+
+  private var past: [StyledText] {
+    account.past.suffix(account.diagnosis == nil ? Self.endedPastCountMax : Self.pastCountMax).map { happening in
+      StyledText(happening.text.asSentence + ".") + StyledText(happening.event.map { "  event \($0)" } ?? "", .dim)
+    }
+  }
+
+  /// Lines with a name in the margin of the first.
+  private static func part(_ name: String, _ texts: [StyledText]) -> [DialogLine] {
+    texts.enumerated().map { position, text in
+      let margin = StyledText((position == 0 ? name : "").padded(toColumns: marginWidth), .dim)
+      return .paragraph(margin + DialogLine.markingCommands(in: text), hangingIndent: marginWidth)
+    }
   }
 
   private var title: String {
-    guard subject.hasHappened else { return "Why not yet" }
+    guard let diagnosis = account.diagnosis else { return "What became of it" }
+    guard diagnosis.hasHappened else { return "Why not yet" }
     // An open fast track may still commit nothing.
-    return subject.subject == .fastTrack ? "Fast track" : "Already happened"
+    return diagnosis.subject == .fastTrack ? "Fast track" : "Already happened"
   }
 
   private var tabs: DialogLine {
     var line = DialogLine(kind: .tabs(selected: cursor.selected))
-    for (position, other) in subjects.enumerated() {
+    for (position, name) in names.enumerated() {
       let style = position == cursor.selected ? Style(.tabActive, .bold) : Style(.tab)
-      line.append(link: StyledText(" \(Self.name(of: other)) ", style), to: .choice(position))
+      line.append(link: StyledText(" \(name) ", style), to: .choice(position))
     }
     return line
   }
 
   /// Lays out the commands so that none is split between lines, if it fits on one.
-  private static func lines(of advice: WhyNot.Advice, verb: String, width: Int) -> [DialogLine] {
-    var lines: [StyledText] = [StyledText(verb)]
+  private static func lines(of advice: WhyNot.Advice, width: Int) -> [StyledText] {
+    var lines: [StyledText] = [StyledText("Run")]
     for command in advice.commands.map({ StyledText(command: $0) }) {
       if lines[lines.count - 1].columns + 2 + command.columns > width { lines.append(StyledText("   ")) }
       lines[lines.count - 1] += StyledText("  ") + command
     }
-    return lines.map { DialogLine.item($0) } + [.reason(StyledText("Then \(advice.outcome)."))]
-  }
-
-  private static func name(of subject: GoalSubject) -> String {
-    switch subject {
-    case .commit(let index, _): "commit \(index)"
-    case .elect(let node): "elect \(nodeName(node))"
-    case .fastTrack: "fast track"
-    case .read(let number): "read \(number)"
-    case .lag(let node): "catch up \(nodeName(node))"
-    }
+    return lines + [StyledText("Then \(advice.outcome).")]
   }
 }
