@@ -71,6 +71,9 @@ package struct RequestResult: Hashable, Sendable {
   package var counts: [String] {
     guard isCountable else { return outcome == .lost ? ["never answered"] : [] }
     switch (committedAfter, answeredAfter) {
+    // The leader committed sooner over quick links, but the client waited for its own node's count.
+    case (let committed?, let answered?) where answered < committed:
+      return ["committed and answered after \(Self.delays(answered))", "answered \(answered)"]
     case (let committed?, let answered?):
       return [
         "committed after \(Self.delays(committed)), answered after \(answered)", "committed after \(committed), answered after \(answered)",

@@ -33,6 +33,7 @@ extension Run {
       return cluster.relief(from: []) == .waitingIsEnough ? .playOrCampaign : .campaign
     }
     if !view.network.sides.isEmpty { return move(repairing: [.heal], as: .heal) }
+    if !cluster.isQuorumAlive { return .askWhyNot }
     return view.leader != nil && cluster.acceptsProposal(at: selected) ? .propose : .play
   }
 

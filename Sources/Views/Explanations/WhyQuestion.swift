@@ -34,6 +34,9 @@ package enum WhyQuestion: Hashable, Sendable {
   private static func event(_ words: [String], in run: Run) throws(CommandFailure) -> WhyQuestion {
     guard let word = words.first else { return .event(run.cursor, part: nil) }
     let parts = word.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) }
+    if words.count == 1 && parts[0] == nil && parts.count == 1 {
+      throw CommandFailure(.syntax, "there is no event or request named \"\(word)\"; expected \(usage)")
+    }
     guard words.count == 1, parts.count <= 2, let event = parts[0], parts.allSatisfy({ $0 != nil }) else { throw mistake(words) }
     guard (1...max(run.eventCount, 1)).contains(event), run.eventCount > 0 else {
       throw CommandFailure(.impossible, "there is no event \(event); the run has \(counted(run.eventCount, "event"))")

@@ -40,7 +40,7 @@ import Testing
 
   @Test func aWriteAtTheLeaderIsATie() throws {
     let report = try report("jitter=0 fast", "settle; propose 1 x; settle")
-    #expect(report.headline == "Fast Raft and classic Raft tie: 20 ms" && report.detail == "The recommended settings take 20 ms.")
+    #expect(report.headline == "Classic Raft and Fast Raft tie: 20 ms" && report.detail == "The recommended settings take 20 ms.")
   }
 
   @Test func aLostQuorumIsAnOutageEvenWithoutAnElection() throws {

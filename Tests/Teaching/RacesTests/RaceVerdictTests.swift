@@ -83,7 +83,8 @@ import Testing
     let figures = means.map { "\($0 / 1000) ms" }
     let range = figures[0] == figures[1] ? figures[0] : means.sorted().map { "\($0 / 1000) ms" }.joined(separator: " to ")
     let label = judged.count > 1 ? "mean " : ""
-    var verdict = "Fast Raft and classic Raft tie: \(label)\(range)"
+    let names = means[0] < means[1] ? "Fast Raft and classic Raft" : "classic Raft and Fast Raft"
+    var verdict = "\(names) tie: \(label)\(range)"
     if means[0] + 4000 < means[1] { verdict = "Fast Raft wins: \(label)\(figures[0]) against \(figures[1]) in classic Raft" }
     if means[1] + 4000 < means[0] { verdict = "classic Raft wins: \(label)\(figures[1]) against \(figures[0]) in Fast Raft" }
     let omitted = troubles.map { $0 + "s" }

@@ -39,7 +39,7 @@ package struct ModeRanking: Sendable {
   var verdict: String {
     let (best, last) = (text(lanes[0]), text(lanes[1]))
     guard let winner else {
-      return "\(sample.fastMode.phrase) and classic Raft tie: \(average)" + (best == last ? best : "\(best) to \(last)")
+      return "\(lanes[0].phrase) and \(lanes[1].phrase) tie: \(average)" + (best == last ? best : "\(best) to \(last)")
     }
     return "\(winner.says("win")): \(average)\(best) against \(last) \(lanes[1].circumstance)"
   }

@@ -61,7 +61,7 @@ extension FallBack {
     case .proposalsFull: ["too many proposals were in flight"]
     case .confChange: ["it changes the membership"]
     case .noLeader: ["its node knew no leader"]
-    case .contention: ["its node avoided the fast track after recent collisions", "its node had seen collisions"]
+    case .contention: ["its node avoided the fast track after recent contention for an index", "its node had seen contention"]
     }
   }
 

@@ -63,7 +63,7 @@ extension WaitCause {
     case .removedCarrier(let node):
       return ["\(nodeName(node)) is removed before it can pass the value on", "\(nodeName(node)) is removed first"]
     case .givingUp(let node):
-      return ["\(nodeName(node)) will stop resending it before a leader takes it", "\(nodeName(node)) will stop resending it"]
+      return ["\(nodeName(node)) will give up on it before a leader takes it", "\(nodeName(node)) will give up on it"]
     case .notMember(let node):
       return ["\(nodeName(node)) is not a member, so it is not told", "\(nodeName(node)) is not a member"]
     case .laterTerm(let node, let leader):

@@ -47,7 +47,8 @@ package struct Account: Sendable {
   /// The whole answer as plain text.
   package var lines: [String] {
     let happenings: [String] = past.map { happening in (happening.event.map { "event \($0): " } ?? "  ") + happening.text }
-    return happenings + (diagnosis?.lines ?? [conclusion] + [outlook, advice?.text].compactMap { $0 })
+    let standing: String = ([conclusion] + causes).joined(separator: " ")
+    return happenings + [standing] + (diagnosis.map { Array($0.lines.dropFirst()) } ?? [outlook, advice?.text].compactMap { $0 })
   }
 
   private mutating func tell(_ answer: WhyNot) {
@@ -78,6 +79,10 @@ package struct Account: Sendable {
       tell(run.whyNot(write: row))
     } else if let goal = reader.question(in: run) {
       tell(run.whyNot(goal, isHurried: true))
+      guard record.commit != nil else { return }
+      var finder = StatusFinder(run.cluster)
+      causes.insert(conclusion, at: 0)
+      conclusion = "\(name) is \(finder.status(ofRequestAt: row).text)."
     }
   }
 

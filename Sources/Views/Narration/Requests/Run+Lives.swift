@@ -80,6 +80,9 @@ extension Run {
   /// The request that a `why` question names. A number is an event there, and never a value.
   package func requestID(askedAbout words: String) -> RequestLife.ID? {
     let isEvent = words.utf8.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) || $0 == UInt8(ascii: ".") }
-    return isEvent ? nil : requestID(named: words)
+    if isEvent { return nil }
+    // Of several requests with one name, the user asks about one that is lost or waiting.
+    let unanswered = cluster.requestHistory.records.last { $0.answer == nil && input(of: $0.event)?.requestNames?[0] == words }
+    return unanswered?.event ?? requestID(named: words)
   }
 }

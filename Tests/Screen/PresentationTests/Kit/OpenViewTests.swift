@@ -37,7 +37,7 @@ import Testing
     driver.type("W")
     #expect(words.contains("Why not yet"))
     driver.type("\n")
-    #expect(words.contains("Already happened"))
+    #expect(words.contains("‘x’ is committed, but not answered"))
     driver.type("RKt}}")
     #expect(words.contains("election 2 of 2"))
   }

@@ -9,6 +9,8 @@ import TerminalUI
 /// Chooses the keys that the main screen offers in the cluster's current state: in the footer, and as buttons on a touch screen.
 enum MainKeyHints {
   private static let occasionalCountMax: Int = 4
+  /// How many of the latest requests are searched for one that is lost or waiting.
+  private static let recentRequestCount: Int = 8
 
   /// They keep their places, whatever happens in the run.
   private static let main: [KeyHintSpec] = [
@@ -60,6 +62,9 @@ enum MainKeyHints {
     var hints = repairs(context)
     let hasRivals = !context.ui.isInExercise && StagedRivalry(in: run) != nil
     if hasRivals { hints.insert(KeyHintSpec(.campaignWith, label: "choose who hears first"), at: 0) }
+    let lacksAnswer = run.cluster.requestHistory.records.suffix(recentRequestCount).contains { $0.answer == nil }
+    let isStuck = (lacksAnswer || view.leader == nil) && !run.cluster.hasMovingMessages
+    if isStuck && !context.ui.isPlaying { hints.append(KeyHintSpec(.whyNot, label: "why not")) }
     if run.branches.count > 1 { hints.append(KeyHintSpec(.branches, label: "branches")) }
     // Once there is a result, the next question is how classic Raft would have done.
     let canRace = view.fastTrack != .unsupported && !run.settings.isRecorded

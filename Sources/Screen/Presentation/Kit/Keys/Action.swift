@@ -33,7 +33,7 @@ extension Action {
 
   /// Whether a number before the key names nodes, as in `4x`, instead of being a count.
   var takesNodes: Bool {
-    [.propose, .contend, .read, .campaign, .campaignWith, .crash, .restart, .members, .inspect, .events].contains(self)
+    [.propose, .contend, .read, .campaign, .campaignWith, .crash, .restart, .members, .inspect, .events, .whyNot].contains(self)
   }
 
   /// Whether a number before the key says how far to move through the run, as in `7l` and `40g`.

@@ -82,7 +82,10 @@ struct ElectQuestion: Question {
       findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
     }
     guard winner == nil else { return }
-    findings.rule = findings.stateClaims.lazy.compactMap(Self.rule).first ?? findings.rule
+    if let refusal = findings.stateClaims.first(where: { Self.rule(behind: $0) != nil }) {
+      findings.summary.append(refusal)
+      findings.rule = Self.rule(behind: refusal)
+    }
     // A candidate that hears from a leader of its own term gives up, even if every voter would have granted its vote.
     let term: Term? = cluster.applying(opening).running(id)?.term
     for case .decision(id, .roleChanged(.follower, let own, let leader?)) in events.flatMap({ $0.facts }) where own == term {
@@ -174,10 +177,10 @@ struct ElectQuestion: Question {
     if let vote = node.currentHardState.vote, vote != id, node.currentHardState.term == term {
       reasons.append(.votedFor(node: voter, candidate: vote, term: term))
     }
-    guard let replica = node.raft?.replica else { return reasons }
     if !last.isUpToDate(with: node.lastLogPosition) {
       reasons.append(.newerLog(node: voter, last: node.lastLogPosition, candidate: id, candidateLast: last))
     }
+    guard let replica = node.raft?.replica else { return reasons }
     if let ticks = NodeStateSummary(replica).leaseTicks { reasons.append(.lease(node: voter, leader: replica.leader, ticks: ticks)) }
     return reasons
   }

@@ -127,9 +127,12 @@ extension Run {
     let read: ReadRequest? = cluster.node(node)?.reads.first ?? cluster.nodes.flatMap { $0.reads }.min { $0.number < $1.number }
     // A proposer may still be counting for an index that the leader has committed.
     let index = isProposed ? next : DirectWait.oldest(in: cluster).first?.index
-    return [
-      index.map { .commit(index: $0, content: nil) }, laggard.map { .lag($0) }, read.map { .read($0.number) }, .elect(node),
-      settings.fastPath ? .fastTrack : nil,
-    ].compactMap { $0 }
+    // A node that is campaigning is more likely meant than one that happens to be selected.
+    let candidates: [NodeID] = cluster.nodes.filter { $0.raft?.role == .candidate || $0.raft?.role == .preCandidate }.map { $0.id }
+    let hopefuls: [NodeID] = candidates.contains(node) ? [node] : candidates.prefix(1) + [node]
+    let waits: [GoalSubject?] = [
+      index.map { .commit(index: $0, content: nil) }, laggard.map { .lag($0) }, read.map { .read($0.number) },
+    ]
+    return waits.compactMap { $0 } + hopefuls.map { .elect($0) } + (settings.fastPath ? [.fastTrack] : [])
   }
 }

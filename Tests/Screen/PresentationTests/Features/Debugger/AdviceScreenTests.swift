@@ -29,7 +29,7 @@ import Testing
     let driver = try ScreenDriver()
     for line in ["fast off", "cut 2>1", "propose 2 x", "tick"] { driver.command(line) }
     driver.type("W")
-    #expect(driver.picture(120, 50).contains(/│ +elect S2 +fast track/))
+    #expect(driver.picture(120, 50).contains(/│ +‘x’ +elect S2 +fast track/))
   }
 
   @Test(
@@ -43,7 +43,7 @@ import Testing
     for line in lines { driver.command(line) }
     driver.type("W")
     let picture = driver.picture(120, 50)
-    let advice = try #require(picture.firstMatch(of: /(?s)│ (?:Or r|R)un (.*?)│ Then ‘x’ commits at index 2/), "\(picture)").1
+    let advice = try #require(picture.firstMatch(of: /(?s) Run (.*?)│ +Then ‘x’ commits at index 2/), "\(picture)").1
     #expect(!picture.contains("`"), "\(picture)")
     driver.press(.escape)
     for command in advice.matches(of: /\s(:[a-z]+(?: [^ │]+)*)/) { driver.type(command.1 + "\n") }

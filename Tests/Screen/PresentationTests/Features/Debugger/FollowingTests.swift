@@ -100,7 +100,7 @@ import Testing
     driver.type("w")
     #expect(words.contains("Why, event \(answer.event)"))
     driver.type("W")
-    #expect(words.contains("Already happened"))
+    #expect(words.contains("‘x’ is answered"))
   }
 
   @Test func theSlowestOfManyIsOffered() throws {

@@ -190,7 +190,7 @@ import Testing
     #expect(driver.picture(80, 24).contains("Why, event 33"))
     #expect(driver.picture(80, 24).contains("33     S1 receives"))
     driver.press(.escape)
-    driver.type("KtW")
+    driver.type("Kt2W")
     #expect(!driver.picture(80, 24).contains("Rule R8 (comparing logs)"))
     driver.press(.pageDown, .pageDown, .pageDown, .pageDown)
     #expect(driver.picture(80, 24).contains("Rule R8 (comparing logs)"))

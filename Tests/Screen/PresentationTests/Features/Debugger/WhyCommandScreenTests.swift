@@ -4,9 +4,9 @@ import Testing
 
 @Suite(":why") struct WhyCommandScreenTests {
   @Test(arguments: [
-    ("why", "The life of ‘mine’"), ("why mine", "The life of ‘mine’"), ("why kept", "The life of ‘kept’"),
+    ("why", "‘mine’ is waiting"), ("why mine", "‘mine’ is waiting"), ("why kept", "‘kept’ is answered"),
     ("why S3", "S3 is not the leader"),
-    ("why index 3", "commit 3"), ("why nothing", "is not a valid question"),
+    ("why index 3", "commit 3"), ("why nothing", "no event or request named"),
   ])
   func takesAnySubject(line: String, answer: String) {
     let driver = ScreenDriver.opening()

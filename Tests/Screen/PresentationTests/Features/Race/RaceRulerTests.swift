@@ -56,7 +56,7 @@ import Testing
     let titles = rows.indices.filter { rows[$0][0] == "─" }
     return zip(titles, titles.dropFirst() + [rows.count]).compactMap { top, end in
       // Across a timer, the title has no count.
-      let value = String(rows[top]).firstMatch(of: /─ (?:Paper|Your|Recommended)[^:]*: (\w)/).map { String($0.1) }
+      let value = String(rows[top]).firstMatch(of: /─ (?:Fast|Your|Recommended)[^:]*: (\w)/).map { String($0.1) }
       let recorded = fast.cluster.requestHistory.records.last { $0.value.tag == value }?.answer?.path.count
       guard let count = String(rows[top]).firstMatch(of: /answered after (\d+)/).flatMap({ Int($0.1) }) ?? recorded else { return nil }
       var lane = Lane(statedDelays: count)

@@ -69,7 +69,7 @@ import UserFiles
       driver.words().firstMatch(of: /Mean of 50 waits: recommended (\d+ ms), Fast Raft \d+ ms, classic (\d+ ms)/))
     #expect(picture.contains(/fast keeps up +\d+ +3\d ms/))
     driver.type("F")
-    #expect(driver.words().contains("win: mean \(comparison.1) against \(comparison.2) in classic Raft"))
+    #expect(driver.words().contains("\(comparison.2). The recommended settings beat both: mean \(comparison.1)"))
     #expect(driver.picture(120, 36).contains(/delay 1 .*delay 4/))
     #expect(driver.picture(120, 36).ranges(of: "answers").count == 2)
   }

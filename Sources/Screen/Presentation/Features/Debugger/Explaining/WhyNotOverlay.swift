@@ -20,7 +20,9 @@ struct WhyNotOverlay: ListDialog {
     "Explain why a value is lost or waiting, or what is blocking an election or the fast track."
   ) { context in
     guard let run = context.source.run else { return WhyOverlay.openingKey.screenActions(context) }
-    return context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(run, context))]
+    if let refusal = context.refusal(of: .whyNot) { return refusal }
+    guard context.isNodeNamed else { return [.open(WhyNotOverlay(run, context))] }
+    return [.open(WhyNotOverlay(about: .goal(.elect(context.ui.selectedNode)), in: run, context))]
   }
 
   /// The view shows only so many of the latest happenings, to leave room for what would help.
