@@ -75,7 +75,8 @@ import Testing
     let answer = story.run.whyNot(.elect(1))
     #expect(
       answer.headline
-        == "S1 is not the leader. It has started an election. It would not win if delivery continued in order."
+        == "S1 is not the leader. It has started an election. It would not win if delivery continued in order. "
+        + "S2 voted for itself in term 1."
     )
     #expect(answer.advice?.outcome == "S1 is elected")
   }

@@ -39,7 +39,7 @@ extension WhyNotEndTests {
       present: ["S2 would not win", "Run `transfer 2`"], absent: ["could overwrite"]),
     Case(
       lines: "campaign 1; settle; propose 1 a; hold S1>S2 MsgApp 2; hold S1>S3 MsgApp 2; crash 1", subject: .elect(2),
-      present: ["does not have ‘a’ at index 2, and could overwrite it", "Run `release 13`"]),
+      present: ["does not have ‘a’ at index 2, and could overwrite it"]),
     Case(
       cluster: "nodes=3 classic inflight=2",
       lines: "campaign 1; settle; propose 1 a; propose 1 b; propose 1 c; propose 1 d; hold all to 3; deliver all to 2; deliver all to 1",

@@ -38,7 +38,7 @@ extension WhyNotEndTests {
       present: ["is a stale leader"], absent: ["conflict"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; isolate 1; campaign 2; settle; crash 2; heal", subject: .fastTrack,
-      present: ["is a stale leader"], absent: ["only those from", "missed the fast track", "is open"]),
+      present: ["is a stale leader"], absent: ["missed the fast track", "is open"]),
     Case(
       lines: "campaign 1; settle; isolate 1; read 1 k; campaign 2; settle; crash 2", subject: .read(1),
       present: ["needs a quorum to confirm that it is still the leader", "S2 and S3 have moved past term 1"]),

@@ -60,8 +60,10 @@ import Testing
     let answer = run.whyNot(.elect(5))
     #expect(answer.needs[0].text == "Votes after `campaign 5`: 1 of the 3 needed (S5)")
     #expect(answer.headline.contains("After `campaign 5`, S5 would not win"))
-    #expect(answer.obstacles.first { $0.node == 1 }?.text == "is down (fix: `restart 1`)")
-    #expect(answer.obstacles.filter { $0.text.contains("more up-to-date log") }.map(\.node) == [2, 3, 4])
+    #expect(answer.obstacles.first { $0.node == 1 }?.text.hasSuffix("It is down (fix: `restart 1`)") == true)
+    #expect(
+      answer.obstacles.filter { $0.text.contains("more up-to-date log") }.map(\.node) == [1, 2, 3, 4]
+        && answer.headline.contains("S2 has a more"))
     let other = run.whyNot(.elect(4))
     #expect(other.advice?.outcome == "S4 is elected" && other.details.last == "Each of S2, S3 and S5 would grant S4 its vote for term 2")
   }

@@ -119,7 +119,7 @@ package struct RecoveryReporter {
     case .higherTerm(let term): "it had no majority when it saw term \(term)"
     case .otherLeader(let leader): "\(nodeName(leader)) was elected instead"
     case .refused: "too many voters refused"
-    case .campaignedAgain: "it started another campaign"
+    case .campaignedAgain: "it had no majority when it campaigned again"
     case .crashed: "it crashed"
     }
   }

@@ -81,8 +81,9 @@ package struct Account: Sendable {
       tell(run.whyNot(goal, isHurried: true))
       guard record.commit != nil else { return }
       var finder = StatusFinder(run.cluster)
-      causes.insert(conclusion, at: 0)
-      conclusion = "\(name) is \(finder.status(ofRequestAt: row).text)."
+      let status: RequestStatus = finder.status(ofRequestAt: row)
+      if status.cause != .noLeader { causes.insert(conclusion, at: 0) }
+      conclusion = "\(name) is \(status.text)."
     }
   }
 

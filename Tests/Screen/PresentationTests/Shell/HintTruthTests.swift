@@ -17,7 +17,7 @@ import Testing
     (":add 6\n*", "The life of the change that makes S6 a voter"),
     ("345x2p\n:wait 2000\n", "Press W to see what is missing"),
     ("K3W", "S3 is not the leader"),
-    (":new recommended\n:slow 4 300\n:slow 5 300\n4p\n:settle\n", "committed and answered after 2 delays"),
+    (":new recommended\n:slow 4 300\n:slow 5 300\n4p\n:settle\n", "direct answered 2"),
     ("1p\n}K3t}}", "it waits for S3's no-op"),
   ])
   func after(keys: String, text: String) {

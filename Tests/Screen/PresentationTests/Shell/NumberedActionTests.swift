@@ -58,7 +58,7 @@ import Testing
     }
   }
 
-  private static let keys: String = "pPot&xXMiYlh}{LHgG.S"
+  private static let keys: String = "pPot&xXMiYWlh}{LHgG.S"
 
   @Test func everyNumberedActionIsTried() {
     let numbered = KeyBinding.table.filter { $0.action.takesNumber }.map { $0.keys[0] }

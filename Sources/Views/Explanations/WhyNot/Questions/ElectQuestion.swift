@@ -82,7 +82,9 @@ struct ElectQuestion: Question {
       findings.summary.append(afterOpening(.wouldEnd(goal: goal, outcome: outcome)))
     }
     guard winner == nil else { return }
-    if let refusal = findings.stateClaims.first(where: { Self.rule(behind: $0) != nil }) {
+    // The reason of a voter that is down or cut off is not what the candidate runs into.
+    let reasons: [Claim] = cluster.reach(of: id).flatMap { findings.rows[$0] ?? [] }
+    if let refusal = reasons.first(where: { Self.rule(behind: $0) != nil }) {
       findings.summary.append(refusal)
       findings.rule = Self.rule(behind: refusal)
     }

@@ -48,7 +48,7 @@ struct FastTrackQuestion: Question {
     let end: Cluster = future.play(atMost: cluster.settings.electionTicks) { trial(in: $0)?.answer != nil }.state
     guard let record = trial(in: end), record.directTrack != .fast else { return }
     if record.commit != nil && end.commits[record.index]?.track == .fast { return }
-    findings.summary.append(.missesFastTrack(node: proposer, record.fallBacks.last))
+    findings.summary.append(.missesFastTrack(node: proposer, record.commit == nil ? nil : record.fallBacks.last))
     for voter in leader.tracker.voterNodes {
       let proposal = Link(from: proposer, to: voter)
       let vote = Link(from: voter, to: leader.id)

@@ -38,7 +38,7 @@ struct ReadQuestion: Question {
       findings.rule = .throughLeader
       findings.summary += missingLeader(at: node.id)
     }
-    if let leader = cluster.actingLeader, read.index == nil {
+    if let leader = cluster.actingLeader, read.index == nil, cluster.leader(queuing: read) == nil {
       let link = Link(from: node.id, to: leader)
       findings.add(claims(cluster.faults(on: link, [.readIndex]) + cluster.faults(on: link.reversed, [.readIndexResponse])), to: node.id)
     }

@@ -92,7 +92,7 @@ struct RemedySearch {
           if isAsGood && smaller.actions.count <= found.actions.count { found = smaller }
         }
         keepIfBetter(found)
-        if found.outcome.replaced == nil { return }
+        if found.outcome.harm == 0 { return }
       }
     }
   }

@@ -51,7 +51,7 @@ import Testing
     driver.type("P")
     driver.command("settle")
     for (node, reason) in [
-      (2, "collisions"), (2, "counted the votes"), (3, "collisions"), (3, "collisions"), (3, "counted the votes"),
+      (2, "contention"), (2, "counted the votes"), (3, "contention"), (3, "contention"), (3, "counted the votes"),
     ] {
       driver.type("\(node)p\n")
       driver.command("settle")
