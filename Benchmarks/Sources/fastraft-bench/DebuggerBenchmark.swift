@@ -13,6 +13,7 @@ struct DebuggerBenchmark: ParsableCommand {
 
   private static let medianMillisecondsMax: Double = 50
   private static let requestCount: Int = 1000
+  private static let pendingCount: Int = 40
   private static let sampleCount: Int = 10
   /// Every running node has at least this many rows of state.
   private static let fieldCount: Int = 11
@@ -36,12 +37,24 @@ struct DebuggerBenchmark: ParsableCommand {
         previous.add(try Self.milliseconds(for: .character("N"), after: keys, on: screen, showing: "S3's ‘"))
       }
     }
-    let results = [("follow a request", following), ("next change", next), ("previous change", previous)]
+    let results = [("follow a request", following), ("next change", next), ("previous change", previous), ("why, 9 busy nodes", try why())]
     print("\(run.eventCount) events".padding(toLength: 20, withPad: " ", startingAt: 0) + "median ms   longest ms")
     for (name, times) in results {
       print(name.padding(toLength: 20, withPad: " ", startingAt: 0) + String(format: "%9.1f %12.1f", times.median, times.maximum))
     }
     if results.contains(where: { $0.1.median > Self.medianMillisecondsMax }) { throw ExitCode.failure }
+  }
+
+  /// Times `W` while nine nodes have 40 proposals in flight.
+  private func why() throws -> Samples {
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=9 fast"))
+    let proposals: [String] = (1...Self.pendingCount).map { "propose \(2 + $0 % 8) v\($0)" }
+    for command in ["campaign 1", "settle"] + proposals { try run.perform(line: command) }
+    var times = Samples()
+    for _ in 1...Self.sampleCount {
+      times.add(try Self.milliseconds(for: .character("W"), after: "G", on: ClusterScreen(run: run), showing: "Waiting is enough"))
+    }
+    return times
   }
 
   private static func milliseconds(for key: KeyEvent, after keys: String, on start: ClusterScreen, showing text: String) throws -> Double {

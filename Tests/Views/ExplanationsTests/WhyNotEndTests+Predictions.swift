@@ -22,7 +22,7 @@ extension WhyNotEndTests {
       absent: ["overwrite", "lost"]),
     Case(
       cluster: "nodes=3 fast", lines: "campaign 1; settle; crash 2; crash 3", subject: .fastTrack,
-      present: ["it was proposed at the leader", "S2 is down", "S3 is down"]),
+      present: ["did not commit fast", "S2 is down", "S3 is down"]),
     Case(
       lines: "campaign 3; campaign 3; crash 1; drop all", subject: .elect(2),
       present: ["is in term 2, which is later than term 1", "Run `campaign 2`, `campaign 2`, `campaign 2` and"], absent: ["MsgVote #6"]),
