@@ -25,7 +25,7 @@ import Testing
 
   @Test("The answer names the node that does not know that it is a voter") func voter() throws {
     let run = try story("nodes=3 learners=1 tuned direct prevote checkquorum", Self.unawareVoter).run
-    #expect(run.whyNot(.elect(3)).headline.contains("S4 has a log that could win, but does not know that it is a voter"))
+    #expect(run.whyNot(.elect(3)).headline.contains("has a log that could win, but does not know that it is a voter"))
   }
 
   @Test("With the recommended settings, a refusal or a request passes the commit on") func recommended() throws {

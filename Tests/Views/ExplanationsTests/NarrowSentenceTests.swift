@@ -72,11 +72,11 @@ import Testing
     #expect(answer.claims.contains(.fastProposalsOff) && answer.advice?.result.areFastProposalsOff == true)
   }
 
-  @Test("An entry that an earlier leader replaces is not at risk from the node that is elected") func superseded() throws {
+  @Test("A repair that saves an entry is preferred to an election that loses it") func harmlessRemedy() throws {
     let run = try Self.run(
       "nodes=3 seed=90 classic prevote drop-when-down uncommitted=20 learners=1",
       "put 1 k h; step 5; isolate 1; remove 4; step 4; step 9; propose 3 j2; step 6")
-    #expect(run.whyNot(.elect(4)).remedy?.outcome.superseded.map(\.index) == [3])
+    #expect(run.whyNot(.elect(4)).advice?.outcome == "S4 is elected")
   }
 
   @Test("A bug in recovery is not mentioned while there is nothing to recover", arguments: ["classic", "fast"], ["M5", "M16"])
