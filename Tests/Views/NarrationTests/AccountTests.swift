@@ -38,6 +38,12 @@ import Testing
     #expect(try account(of: name, in: run).advice?.outcome.hasPrefix("‘\(name)’ commits at index") == true)
   }
 
+  @Test func aValueThatTheLeaderHasPassedOverIsNotSaidToBeAtRiskThere() throws {
+    let run = try Run("nodes=5 fast", "propose 2 a; propose 3 mine; propose 4 c; wait 25")
+    let chosen = try #require(run.cluster.leaderNode?.logEntry(at: 2).map(EntryValue.init))
+    for name in ["a", "mine", "c"] where .text(name) != chosen { #expect(try account(of: name, in: run).diagnosis?.fates == []) }
+  }
+
   @Test func aNodesPastComesFirst() throws {
     let run = try Run("nodes=3 classic", "crash 2; propose 1 x; settle; crash 1; restart 2")
     let lines = Account(of: .goal(.elect(2)), in: run).lines

@@ -11,7 +11,7 @@ extension RejectionReason {
     let members: String = "Only the members of a node's configuration count toward its quorums or can be elected."
     switch self {
     case .noLeader(let term):
-      return ("drops \(request): it does not know of a leader in term \(term)", .throughLeader, "The client has to retry.")
+      return ("drops \(request): it does not know of a leader in term \(term)", .throughLeader, "Only a leader can take it further.")
     case .handingOver(let successor):
       let principle: String = "A successor needs the whole log before it can be elected. New entries would keep it from catching up."
       return ("drops \(request): it is transferring leadership to \(nodeName(successor))", .leadershipTransfer, principle)

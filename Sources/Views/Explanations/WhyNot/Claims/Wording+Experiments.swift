@@ -14,7 +14,7 @@ extension Wording {
     let value = EntryValue(entry).quoted
     switch fate {
     case .kept:
-      let caveat = undecidedLeader.map { ", but \(nodeName($0)) has not chosen it and can still put another value there" } ?? ""
+      let caveat = undecidedLeader.map { ", but \(nodeName($0)) has not chosen it yet" } ?? ""
       return "every leader that the present logs can elect keeps \(value) at index \(entry.index)" + caveat
     case .unknown(let reason): return "it is not known whether \(value) can still be lost from index \(entry.index): \(reason)"
     case .lost(let candidate, let voters, let commands):

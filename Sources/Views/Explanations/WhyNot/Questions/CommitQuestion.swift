@@ -63,7 +63,10 @@ struct CommitQuestion: Question {
       findings.shortcuts = holders.filter { cluster.isVoter($0.id, at: $0.id) }.map { [.campaign($0.id)] }
     }
     if findings.status != .impossible { addDirectCommits(to: &findings) }
-    if triesElections { findings.fates = fates.filter { !findings.summary.contains($0) } }
+    // A write that has lost its index to the leader's choice has nothing left to lose there.
+    let chosen: Entry? = cluster.leaderNode?.logEntry(at: index)
+    let hasLostIndex: Bool = goal.write != nil && chosen != nil && chosen.flatMap(cluster.requestPosition) != goal.write
+    if triesElections && !hasLostIndex { findings.fates = fates.filter { !findings.summary.contains($0) } }
   }
 
   /// Proposes the value that was lost, if there is one, and then new values.
