@@ -29,7 +29,7 @@ struct RemedySearch {
   private(set) var best: Remedy?
   /// What comes of doing nothing. Nil if that decides nothing soon.
   private(set) var waiting: (outcome: GoalOutcome, ticks: Int)?
-  /// Whether the best remedy works only if the run is stepped, which gets around slow links and drifting clocks.
+  /// Whether the best remedy works much sooner if the run is stepped, which gets around slow links and drifting clocks.
   private(set) var isHeldUpByTiming: Bool = false
 
   private var cluster: Cluster { experiment.cluster }
@@ -55,8 +55,11 @@ struct RemedySearch {
     if best?.outcome.harm != 0 { repair() }
     guard let best, !cluster.unusualTimings.isEmpty else { return }
     var played = Future(cluster, after: best.faults.repairs + best.actions, isTimed: true)
-    isHeldUpByTiming = played.firstTick(where: goal.isDecided) == nil && best.actions.count <= 1
-    if isHeldUpByTiming { waiting = nil }
+    guard best.actions.count <= 1 else { return }
+    let ticks: Int? = played.firstTick(where: goal.isDecided)?.number
+    // A smaller loss than an election timeout may be the luck of the timers.
+    isHeldUpByTiming = ticks ?? .max >= best.inputs.count { $0 == .tick(nil) } + cluster.settings.electionTicks
+    if ticks == nil { waiting = nil }
   }
 
   private func isIdeal(_ remedy: Remedy) -> Bool { remedy.outcome.harm == 0 && !goal.isOnlyFilled(by: remedy.outcome) }
