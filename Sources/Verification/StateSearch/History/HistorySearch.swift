@@ -27,10 +27,11 @@ package struct HistorySearch: Sendable {
     let losesOwnEntries: Bool
   }
 
-  private static let stepsPerTreeMax: Int = 5_000
+  /// In units of ``LeaderSearch/work``. A piece ends with the first choice that takes it past this.
+  private static let workPerPiece: Int = 5_000
   /// A tree that fails at once has still taken time to set up.
-  private static let stepsPerTreeMin: Int = 25
-  private static let stepsPerVariantMax: Int = 100_000
+  private static let workPerTreeMin: Int = 250
+  private static let workPerVariantMax: Int = 1_000_000
   /// The plan leaves out what a new leader recovers, so with the fast track it may fail, and is then varied.
   private static let attemptsPerTreeMax: Int = 100
   private static let attemptsPerVariantMax: Int = 120
@@ -40,8 +41,9 @@ package struct HistorySearch: Sendable {
   private var variants: [Variant]
   private var trees: LostLeaders
   private var treeInUse: LogTree?
+  private var search: (leaders: LeaderSearch, tree: LogTree, shuffler: Shuffler)?
   private var player: HistoryPlayer?
-  private var stepCount: Int = 0
+  private var work: Int = 0
   private var attemptCount: Int = 0
   package private(set) var planCount: Int = 0
 
@@ -65,36 +67,47 @@ package struct HistorySearch: Sendable {
     }
   }
 
-  /// Makes one plan, or plays one term. Returns nil until the search is over.
+  /// Does a piece of a plan, or plays one term. Returns nil until the search is over.
   package mutating func advance() -> Outcome? {
     if player != nil { return play().map { .found($0) } }
     guard let variant = variants.first else { return .notFound }
-    let hasBudget = stepCount < Self.stepsPerVariantMax && attemptCount < Self.attemptsPerVariantMax
-    guard hasBudget, let tree = treeInUse ?? trees.next() else {
-      startNextVariant()
-      return nil
-    }
+    if search == nil { startPlan(for: variant) }
+    continuePlan()
+    return nil
+  }
+
+  private mutating func startPlan(for variant: Variant) {
+    let hasBudget = work < Self.workPerVariantMax && attemptCount < Self.attemptsPerVariantMax
+    guard hasBudget, let tree = treeInUse ?? trees.next() else { return startNextVariant() }
     settings.fastPath = variant.isFast
-    var shuffler = Shuffler(attempt: treeInUse == nil ? 0 : attemptCount)
-    var search = LeaderSearch(
-      settings, tree: tree, losesOwnEntries: variant.losesOwnEntries, shuffler: shuffler, stepCountMax: Self.stepsPerTreeMax)
-    let solution = search.solve()
-    stepCount += max(Self.stepsPerTreeMax - search.stepsLeft, Self.stepsPerTreeMin)
-    planCount += 1
+    let shuffler = Shuffler(attempt: treeInUse == nil ? 0 : attemptCount)
+    search = (LeaderSearch(settings, tree: tree, losesOwnEntries: variant.losesOwnEntries, shuffler: shuffler), tree, shuffler)
     treeInUse = nil
-    guard let solution else { return nil }
+  }
+
+  private mutating func continuePlan() {
+    guard case (var leaders, let tree, var shuffler)? = search.take() else { return }
+    let pieceEnd: Int = leaders.work + Self.workPerPiece
+    var progress: LeaderSearch.Progress = .searching
+    while case .searching = progress, leaders.work < pieceEnd { progress = leaders.advance() }
+    if case .searching = progress {
+      search = (leaders, tree, shuffler)
+      return
+    }
+    work += max(leaders.work, Self.workPerTreeMin)
+    planCount += 1
+    guard case .solved(let solution) = progress else { return }
     attemptCount += 1
-    if variant.isFast && attemptCount < Self.attemptsPerTreeMax { treeInUse = tree }
+    if settings.fastPath && attemptCount < Self.attemptsPerTreeMax { treeInUse = tree }
     let plan = HistoryPlan(solution, for: settings, shuffler: &shuffler)
     player = HistoryPlayer(plan, for: settings, shuffler: shuffler)
-    return nil
   }
 
   private mutating func startNextVariant() {
     variants.removeFirst()
     trees = LostLeaders(tree, lastTerm: settings.given.highestTerm)
     treeInUse = nil
-    stepCount = 0
+    work = 0
     attemptCount = 0
   }
 

@@ -2,12 +2,23 @@ import Raft
 import Simulation
 
 /// Chooses a leader for each branch of a tree, so that every leader has a majority and every node ends with its given log.
-struct LeaderSearch {
+struct LeaderSearch: Sendable {
   struct Solution: Sendable {
     /// For each node, with its victories.
     let routes: [NodeRoutes]
     /// For each node, the elections in which it can vote for the winner.
     let votes: [UInt64]
+  }
+
+  enum Progress {
+    case searching, failed
+    case solved(Solution)
+  }
+
+  /// An election that has been given a winner, with the nodes to try if that leads nowhere.
+  private struct Choice {
+    let election: Int
+    var untried: ArraySlice<Int>
   }
 
   private struct Key: Hashable {
@@ -20,38 +31,58 @@ struct LeaderSearch {
   private var routes: [NodeRoutes]
   private var knownVotes: [Key: [UInt64]] = [:]
   private var shuffler: Shuffler
-  /// The search gives up when this reaches 0.
-  private(set) var stepsLeft: Int
+  private var choices: [Choice] = []
+  private var stepCount: Int = 0
+  private let stepCountMax: Int
 
-  init(_ settings: ClusterSettings, tree: LogTree, losesOwnEntries: Bool, shuffler: Shuffler, stepCountMax: Int) {
+  /// Small trees get this many steps, which allow much backtracking.
+  private static let stepCountMin: Int = 5_000
+  /// A step of a smaller tree takes about as long as one of this many branches.
+  private static let weightOfStepMin: Int = 10
+
+  init(_ settings: ClusterSettings, tree: LogTree, losesOwnEntries: Bool, shuffler: Shuffler) {
     self.settings = settings
     self.tree = tree
     self.shuffler = shuffler
-    stepsLeft = stepCountMax
+    // Each choice tries every node in every open election. This allows twice as many steps as choices that never fail.
+    stepCountMax = max(Self.stepCountMin, settings.nodeCount * tree.branches.count * tree.branches.count)
     routes = settings.givenNodes.map { node in
       NodeRoutes(
         tree: tree, goal: settings.given.log(of: node).end, lastTerm: settings.given.term(of: node), losesOwnEntries: losesOwnEntries)
     }
   }
 
-  /// Starts with the election that has the fewest possible winners.
-  mutating func solve() -> Solution? {
-    guard let votes = votesForMajorities() else { return nil }
-    var next: (election: Int, candidates: [Int])?
+  /// A measure of the time taken so far.
+  var work: Int { stepCount * max(tree.branches.count, Self.weightOfStepMin) }
+
+  /// Gives one more election a winner, or else replaces the latest winner that has an alternative.
+  mutating func advance() -> Progress {
+    if let votes = votesForMajorities() {
+      guard let choice = narrowestChoice() else { return .solved(Solution(routes: routes, votes: votes)) }
+      choices.append(choice)
+    }
+    while stepCount < stepCountMax, var choice = choices.popLast() {
+      if let former = leader(of: choice.election) { routes[former].victories &= ~(1 << choice.election) }
+      guard let node = choice.untried.popFirst() else { continue }
+      routes[node].victories |= 1 << choice.election
+      choices.append(choice)
+      return .searching
+    }
+    return .failed
+  }
+
+  /// The open election that has the fewest possible winners, or nil if none is open.
+  private mutating func narrowestChoice() -> Choice? {
+    var narrowest: (election: Int, candidates: [Int])?
     for election in tree.branches.indices where leader(of: election) == nil {
       let candidates = (0..<settings.nodeCount).filter { canWin(election, $0) }
-      if candidates.isEmpty { return nil }
-      if candidates.count < next?.candidates.count ?? .max { next = (election, candidates) }
+      if candidates.count < narrowest?.candidates.count ?? .max { narrowest = (election, candidates) }
+      if candidates.isEmpty { break }
     }
-    guard let (election, candidates) = next else { return Solution(routes: routes, votes: votes) }
+    guard let (election, candidates) = narrowest else { return nil }
     // A node that still has the term's entries is the most natural leader.
     let holders = candidates.filter { tree.isPrefix(tree.branches[election].end, of: routes[$0].goal) }
-    for node in shuffler.shuffled(holders + candidates.filter { !holders.contains($0) }) {
-      routes[node].victories |= 1 << election
-      if let solution = solve() { return solution }
-      routes[node].victories &= ~(1 << election)
-    }
-    return nil
+    return Choice(election: election, untried: shuffler.shuffled(holders + candidates.filter { !holders.contains($0) })[...])
   }
 
   private func leader(of election: Int) -> Int? { routes.firstIndex { $0.wins(election) } }
@@ -64,8 +95,8 @@ struct LeaderSearch {
 
   /// One set of votes for each node, which together give every election a majority.
   private mutating func votesForMajorities() -> [UInt64]? {
-    stepsLeft -= 1
-    guard stepsLeft > 0 else { return nil }
+    stepCount += 1
+    guard stepCount < stepCountMax else { return nil }
     var options: [[UInt64]] = []
     for node in routes.indices {
       let key = Key(node: node, victories: routes[node].victories)
@@ -78,7 +109,7 @@ struct LeaderSearch {
     return choose(from: options)
   }
 
-  private func choose(from options: [[UInt64]]) -> [UInt64]? {
+  private mutating func choose(from options: [[UInt64]]) -> [UInt64]? {
     let atBest = options.map { $0.reduce(0, |) }
     let quorum = QuorumSize.classic(voters: settings.nodeCount)
     guard tree.branches.indices.allSatisfy({ election in atBest.count { $0 >> election & 1 == 1 } >= quorum }) else { return nil }
@@ -87,6 +118,8 @@ struct LeaderSearch {
       var narrowed = options
       narrowed[undecided] = [votes]
       if let choice = choose(from: narrowed) { return choice }
+      stepCount += 1
+      guard stepCount < stepCountMax else { break }
     }
     return nil
   }

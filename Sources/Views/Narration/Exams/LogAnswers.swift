@@ -115,7 +115,7 @@ package struct LogAnswers: Sendable {
   package var safety: [String] {
     let logs = candidacies.filter { $0.canWin }.map { settings.given.log(of: $0.node) }
     guard let first = logs.first else { return [] }
-    if settings.givenLogs.count == 1 { return ["That depends on the other logs. This cluster has only one node."] }
+    if settings.givenLogs.count == 1 { return ["One log cannot show which entries are safe in a larger cluster."] }
     let keptCount = first.entries.indices.prefix { offset in logs.allSatisfy { $0.holds(term: first.entries[offset].term, at: offset) } }
       .count
     let safeCount = settings.given.classicPrefix(voters: candidacies.map { $0.node }).count

@@ -28,6 +28,18 @@ import Testing
     #expect(terms(try end(of: try #require(answers.history)).logs) == terms(answers.settings.givenLogs))
   }
 
+  @Test(arguments: [[60, 59, 1], [64, 64, 64]]) func aHistoryMayHaveAsManyLeadersAsTheManualSays(lengths: [Int]) throws {
+    let answers = try LogAnswers(lengths.map { (1...$0).map(String.init).joined(separator: " ") }.joined(separator: " | "))
+    #expect(terms(try end(of: try #require(answers.history)).logs) == terms(answers.settings.givenLogs))
+  }
+
+  @Test func aLongPlanIsMadeInPiecesSoThatEscCanStopIt() throws {
+    let log = (1...40).map(String.init).joined(separator: " ")
+    var search = HistorySearch(ClusterSettings(logs: try LogFigure.logs(in: "\(log) | \(log) | \(log)")))
+    for _ in 0..<10 { _ = search.advance() }
+    #expect(search.planCount == 0)
+  }
+
   @Test func aLaterLeaderMayHaveLeftNoEntry() throws {
     let answers = try LogAnswers("12 11 11")
     #expect(answers.history?.lastTerm == 3 && GivenWarning(answers.settings) == nil)
