@@ -2,7 +2,7 @@ import Raft
 import Runs
 import Simulation
 
-/// What becomes of a node's count of votes or acknowledgements if the run plays on. It is read off a copy of the cluster.
+/// What becomes of a node's count of votes or acknowledgements if the run plays on. It is read off a ``Future``.
 package struct CountForecast: Sendable {
   package enum Subject: Hashable, Sendable {
     case preVote, election
@@ -47,20 +47,20 @@ package struct CountForecast: Sendable {
   package static func rehearsed(_ open: [CountForecast], in cluster: Cluster, findsLateSupporters: Bool) -> [CountForecast]? {
     guard !open.isEmpty, cluster.canBeRehearsedInAFrame else { return nil }
     var forecasts = open
-    var rehearsal = Rehearsal(cluster.withoutRequestHistory)
+    var future = Future(cluster.withoutRequestHistory, isTimed: true)
     var ticksLeft = cluster.settings.electionTicks
     // A write only completes what the delivery before it began.
     var followsOldMessage = true
     for _ in 0..<eventCountMax {
-      let input = rehearsal.state.nextDueInput
+      let input = future.nextInput
       if input == .tick(nil) { ticksLeft -= 1 }
-      let hasEnded = forecasts.allSatisfy { $0.isOver } && !(findsLateSupporters && rehearsal.state.hasMovingMessages)
+      let hasEnded = forecasts.allSatisfy { $0.isOver } && !(findsLateSupporters && future.state.hasMovingMessages)
       if hasEnded || ticksLeft < 0 { break }
       if case .deliver(let number) = input { followsOldMessage = number <= cluster.network.sentCount }
       if case .tick = input { followsOldMessage = false }
-      let record = rehearsal.apply(input)
+      let record = future.playEvent()
       for position in forecasts.indices where findsLateSupporters || !forecasts[position].isOver {
-        forecasts[position].note(record, in: rehearsal.state, isInFlight: followsOldMessage)
+        forecasts[position].note(record, in: future.state, isInFlight: followsOldMessage)
       }
     }
     return forecasts

@@ -2,7 +2,7 @@ import Raft
 import Runs
 import Simulation
 
-/// A copy of a cluster that plays on by itself, one tick at a time, and only as far as it is asked to.
+/// A copy of a cluster that plays on by itself, and only as far as it is asked to.
 struct Future {
   /// The end of a tick.
   struct Moment {
@@ -15,6 +15,8 @@ struct Future {
   private var rehearsal: Rehearsal
   private var moments: [Moment] = []
   private let isTimed: Bool
+  /// The nodes that are restarted after their armed crashes, which must not turn into new faults. A run that plays leaves them down.
+  private let armed: [NodeID]
   /// What happens before the first tick.
   private(set) var promptEvents: [EventRecord] = []
 
@@ -24,7 +26,18 @@ struct Future {
     rehearsal = Rehearsal(cluster)
     for input in inputs { rehearsal.apply(input) }
     self.isTimed = isTimed
+    armed = isTimed ? [] : rehearsal.state.nodes.filter { $0.isAlive && $0.crashPoint != nil }.map { $0.id }
   }
+
+  var state: Cluster { rehearsal.state }
+
+  var nextInput: Input {
+    if let crashed = armed.first(where: { state.running($0) == nil }) { return .restart(crashed) }
+    return isTimed ? state.nextDueInput : state.nextStepInput
+  }
+
+  /// For a reader that needs the state after every event, and none of the moments.
+  mutating func playEvent() -> EventRecord { rehearsal.apply(nextInput) }
 
   /// Whether it has run out of events, which proves nothing.
   var isCutShort: Bool { rehearsal.inputs.count >= Rehearsal.eventCountMax }
@@ -58,20 +71,13 @@ struct Future {
   }
 
   private mutating func playTick() {
-    let isFirst = moments.isEmpty
-    let armed = rehearsal.state.nodes.filter { $0.isAlive && $0.crashPoint != nil }.map { $0.id }
-    func next(in state: Cluster, isTimed: Bool) -> Input? {
-      // An armed crash must not turn into a new fault.
-      if let crashed = armed.first(where: { state.running($0) == nil }) { return .restart(crashed) }
-      let input = isTimed ? state.nextDueInput : state.nextStepInput
-      return input == .tick(nil) ? nil : input
+    if !moments.isEmpty { rehearsal.apply(.tick(nil)) }
+    for _ in 0..<Rehearsal.eventCountMax {
+      let input: Input = nextInput
+      if input == .tick(nil) { break }
+      let record: EventRecord = rehearsal.apply(input)
+      if moments.isEmpty { promptEvents.append(record) }
     }
-    if !isFirst { rehearsal.apply(.tick(nil)) }
-    var events: [EventRecord] = []
-    rehearsal.run(
-      until: { _ in false }, next: { [isTimed] in next(in: $0, isTimed: isTimed) },
-      observe: { record, _ in if isFirst { events.append(record) } })
-    if isFirst { promptEvents = events }
     moments.append(Moment(number: moments.count, state: rehearsal.state, inputCount: rehearsal.inputs.count))
   }
 }
