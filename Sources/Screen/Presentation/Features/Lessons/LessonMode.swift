@@ -53,7 +53,7 @@ struct LessonMode: Sendable {
   private func explainPage(in session: Session) -> [ScreenAction]? {
     guard let run = session.run, reader.attempt == nil, reader.phase(at: run.bookmark) == .resting else { return nil }
     switch PageSubject(of: reader.stop, news: run.news(since: reader.stop.firstEvent), in: run) {
-    case .event(let event): return WhyOverlay.open(at: event, run, session.keys)
+    case .event(let event): return WhyOverlay.open(at: event, in: run, session.context(nil, keys: session.keys))
     case .stalledEntry: return [.main(.whyNot)]
     case .terms(let terms):
       let names = PictureNames(for: run.settings)

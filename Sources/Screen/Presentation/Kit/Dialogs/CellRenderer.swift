@@ -42,6 +42,10 @@ struct CellRenderer {
     let note = content.frameNote ?? canvas.hintText(hints)
     let panel = Panel(StyledText(content.title, .title, .bold), note: StyledText(note, .dim), isFocused: isFocused)
     let inside = panel.draw(in: box, glyphs: canvas.glyphs, on: &canvas.buffer)
+    if let tabs = layout.frameTabs {
+      let width: Int = tabs.text.columns
+      draw([tabs], in: box.row(0).columns(box.width - DialogPlacement.frame.width / 2 - width, count: width), on: &canvas)
+    }
     if layout.shape == .copyable { canvas.buffer.fill(layout.body) }
     let start = Point(x: inside.maxX - 1 - canvas.glyphs.show(note).columns, y: box.maxY - 1)
     if content.frameNote == nil && start.x > inside.x { canvas.hitHints(hints, separator: ", ", at: start) }

@@ -3,10 +3,15 @@ import TerminalUI
 
 /// A dialog's content, wrapped, placed and scrolled for a grid of cells.
 struct DialogLayout {
+  /// The spaces around the title, and a piece of the frame after it.
+  private static let titleMargin: Int = 3
+
   let shape: DialogShape
   var frameHints: [KeyHintSpec]
   /// Each of its lines takes one row.
   private(set) var content: DialogContent
+  /// The header's tabs, if they fit on the frame beside the title.
+  private(set) var frameTabs: DialogLine?
   private(set) var cursor: ListCursor
   private(set) var box: Rect = .empty
   private(set) var logs: Rect?
@@ -20,6 +25,9 @@ struct DialogLayout {
     shape = placement.shape
     frameHints = content.frameHints ?? keyHints
     let width = placement.room.width
+    if let tabs = content.header.first, case .tabs = tabs.kind, content.title.columns + Self.titleMargin + tabs.text.columns <= width {
+      frameTabs = self.content.header.removeFirst()
+    }
     replaceLines { $0.wrapped(toColumns: width, canvas.glyphs) }
     let size = Size(width: listWidth(on: canvas), height: content.height ?? lineCount)
     let place = placement.place(size)

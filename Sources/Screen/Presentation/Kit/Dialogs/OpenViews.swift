@@ -30,6 +30,8 @@ struct OpenViews: Sendable {
     guard case .view(let slot, let height) = dialog.shape else { return false }
     var item = Item(slot: slot, height: height, dialog: dialog)
     if let replaced = take(slot) { item.dialog.inherit(from: replaced.dialog) }
+    // A view that can take either of two slots is open only once.
+    items.removeAll { $0.dialog.kind.place == dialog.kind.place }
     items.append(item)
     return true
   }

@@ -173,8 +173,8 @@ extension ScreenKey {
       .inSession { $0.search(isForward: false) },
     .opening(InspectorOverlay.openingKey),
     .opening(RequestsOverlay.openingKey),
-    .opening(WhyOverlay.openingKey),
-    .opening(WhyNotOverlay.openingKey),
+    .opening(WhyOverlay.eventKey),
+    .opening(WhyOverlay.standingKey),
     .opening(RecoveryOverlay.openingKey),
     .opening(ClientHistoryOverlay.openingKey),
   ]

@@ -29,7 +29,7 @@ import Testing
     let driver = try ScreenDriver()
     for line in ["fast off", "cut 2>1", "propose 2 x", "tick"] { driver.command(line) }
     driver.type("W")
-    #expect(driver.picture(120, 50).contains(/│ +‘x’ +elect S2 +fast track/))
+    #expect(driver.picture(120, 50).contains(/─ ‘x’ +elect S2 +fast track/))
   }
 
   @Test(

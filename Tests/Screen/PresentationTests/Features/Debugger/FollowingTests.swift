@@ -103,6 +103,28 @@ import Testing
     #expect(words.contains("‘x’ is answered"))
   }
 
+  @Test func everyQuestionOpensTheSameView() {
+    for line in ["propose 2 x", "settle", "crash 3 4 5", "propose 2 y", "wait 100"] { driver.command(line) }
+    driver.type("w")
+    let name = driver.application.topOverlayName
+    #expect(words.contains("Why, event"))
+    driver.press(.tab)
+    #expect(words.contains("Why not yet") && words.contains("‘y’"))
+    driver.command("follow x")
+    #expect(driver.application.topOverlayName == name)
+    #expect(words.contains("The life of ‘x’") && !words.contains("Why not yet"))
+    driver.press(.escape)
+    #expect(driver.application.topOverlayName == nil)
+  }
+
+  @Test(arguments: ["w", "W"]) func closingAQuestionReturnsToTheLife(key: String) {
+    for line in ["propose 2 x", "settle", "follow x"] { driver.command(line) }
+    driver.type(key)
+    #expect(!words.contains("The life of ‘x’") && words.contains("following ‘x’"))
+    driver.press(.escape)
+    #expect(words.contains("The life of ‘x’"))
+  }
+
   @Test func theSlowestOfManyIsOffered() throws {
     for line in ["crash 1", "load 20"] { driver.command(line) }
     let slowest = try #require(driver.application.run.resultSummary.slowest)

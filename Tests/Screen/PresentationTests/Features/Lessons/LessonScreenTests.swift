@@ -120,7 +120,7 @@ extension ScreenDriver {
     let driver = try story()
     driver.type("LL")
     #expect(!driver.shows("S1 has"))
-    for (key, name) in ["W": WhyNotOverlay.place, "R": RecoveryOverlay.place] {
+    for (key, name) in ["W": WhyOverlay.place, "R": RecoveryOverlay.place] {
       driver.type(key)
       #expect(driver.application.topOverlayName == nil && driver.shows("That would reveal the answer"))
       let experiment = ScreenDriver(driver.application)

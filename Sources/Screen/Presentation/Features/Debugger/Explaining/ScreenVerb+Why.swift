@@ -16,13 +16,13 @@ extension ScreenVerb {
   private static func answer(to question: String, _ session: Session, _ context: RenderContext) -> [ScreenAction] {
     guard let run = session.run else { return [] }
     func open(_ subject: Account.Subject) -> [ScreenAction] {
-      context.refusal(of: .whyNot) ?? [.open(WhyNotOverlay(about: subject, in: run, context))]
+      context.refusal(of: .whyNot) ?? [.open(WhyOverlay(about: subject, in: run, context))]
     }
     if question.isEmpty { return run.newestUnansweredRequest == nil ? [.main(.why)] : [.main(.whyNot)] }
     if let request = run.requestID(askedAbout: unquoted(question)) { return open(.request(request)) }
     do {
       switch try WhyQuestion(words: question.split(separator: " ").map { String($0) }, in: run) {
-      case .event(let event, _): return WhyOverlay.open(at: event, run, context.keys)
+      case .event(let event, _): return WhyOverlay.open(at: event, in: run, context)
       case .notYet(let subject): return open(.goal(subject))
       }
     } catch { return [.problem(error.message)] }

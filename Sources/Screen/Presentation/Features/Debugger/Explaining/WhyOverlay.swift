@@ -2,153 +2,211 @@ import ClusterView
 import ClusterViewBuilder
 import Explanations
 import Narration
-import Pictures
 import Raft
 import Runs
 import Simulation
 import TerminalUI
 
-/// Explains why an event happened. The user selects one of the event's log lines, and the dialog shows the protocol rule that applied, the
-/// values that were compared and the causes.
-struct WhyOverlay: ListDialog {
-  static let place = "the explanation"
-  static let allKeyHints =
-    [
-      KeyHintSpec.rows("lines", place: .frame), KeyHintSpec(.choose, label: "last cause"),
-      KeyHintSpec(.changeLook, label: "another cause", help: "Select the next cause.", place: .frame),
-      KeyHintSpec(fixed: "1-9", label: "cause by number; a digit also starts a number, as in 3x", place: .help),
-    ] + KeyHintSpec.view(openedBy: .why)
-  static let openingKey = OpeningKey(
-    [.character("w")], .why, .view, "why", "Explain this event: its cause, the rule that applied and the values that were compared."
-  ) { context in
-    if let trace = context.source as? TraceSource { return [.open(TextOverlay(title: "Report", text: trace.report))] }
-    return context.source.run.map { open(at: subject(context), $0, context.keys) } ?? []
+/// The view that answers "why?". Its tabs are the subjects: requests, nodes and indexes, each with its ``Account``, and then an event.
+struct WhyOverlay: TextDialog {
+  /// Where a key opens the view.
+  private enum Part {
+    /// Every step of the followed request, and then where it stands.
+    case life(LifeSteps, Account)
+    /// Where a subject stands, after its latest steps.
+    case standing(Account)
+    case event(EventAnswer)
   }
 
-  /// The followed request's latest step, or else the event behind the headline.
-  private static func subject(_ context: RenderContext) -> Int {
-    context.followed?.life.lastStep(upTo: context.cursor) ?? context.news?.lead.event ?? context.cursor
-  }
+  static let place: String = "the answer to why"
+  static let allKeyHints: [KeyHintSpec] = subjectKeyHints + LifeSteps.keyHints + EventAnswer.allKeyHints
+  private static let subjectKeyHints: [KeyHintSpec] = [
+    KeyHintSpec(.nextPane, label: "next subject"), KeyHintSpec(.previousPane, label: "previous subject", place: .help),
+  ]
 
-  private var whys: [Why] = []
-  /// The number of the cause that the user has selected, which stays in view.
-  private var chosenCause: Int?
-  /// The place in the run at which the explanation was made.
-  private var followed: Bookmark
-  let shape: DialogShape = .view(.explanation, height: 13)
+  let shape: DialogShape
   var cursor = ListCursor()
+  private var part: Part
+  /// The tabs before that of the event.
+  private var subjects: [Account.Subject] = []
+  private var names: [String] = []
+  /// Nil for the event. Each account takes a search, so the others wait until they are selected.
+  private var subject: Account.Subject?
+  /// Whether the user has picked the subject. Until then, the most pressing one is shown.
+  private var hasChosen: Bool = true
+  /// What the answer was made for.
+  private var asked: (place: Bookmark, node: NodeID, newsEvent: Int?)
 
-  static func open(at event: Int, _ run: Run, _ keys: KeyMap) -> [ScreenAction] {
-    var overlay = WhyOverlay(followed: run.bookmark)
-    overlay.explain(event, of: run)
-    return [overlay.whys.isEmpty ? .problem(startText(keys)) : .open(overlay)]
+  // MARK: Opening
+
+  private init(_ part: Part, of subject: Account.Subject?, in run: Run, _ context: RenderContext) {
+    // The following lasts for as long as its slot is open.
+    shape = .view(context.followed == nil ? .explanation : .life, height: 13)
+    self.part = part
+    self.subject = subject
+    asked = (run.bookmark, context.ui.selectedNode, context.news?.lead.event)
+    listSubjects(in: run, context)
   }
 
-  private static func startText(_ keys: KeyMap) -> String {
-    "This is the start of the run. Press \(keys.name(of: .forward)) to step forward."
+  init(about subject: Account.Subject, in run: Run, _ context: RenderContext) {
+    self.init(.standing(Account(of: subject, in: run)), of: subject, in: run, context)
   }
 
-  /// Selects the event's most important line.
-  private mutating func explain(_ event: Int, of run: Run) {
-    whys = run.lines(of: event).compactMap { run.explainWhy(event: $0.event, part: $0.part) }
-    chosenCause = nil
-    let mainLine = run.mainLine(of: event)?.part
-    cursor = ListCursor(selected: whys.firstIndex { $0.part == mainLine } ?? max(whys.count - 1, 0))
+  init(aboutMostPressingIn run: Run, _ context: RenderContext) {
+    self.init(about: Self.openSubjects(in: run, context)[0], in: run, context)
+    hasChosen = false
   }
+
+  init(lifeOf request: RequestLife.ID, in run: Run, _ context: RenderContext) {
+    self.init(.life(LifeSteps(), Account(of: .request(request), in: run)), of: .request(request), in: run, context)
+  }
+
+  static func open(at event: Int, in run: Run, _ context: RenderContext) -> [ScreenAction] {
+    let answer = EventAnswer(event, of: run)
+    guard !answer.isEmpty else { return [.problem(EventAnswer.startText(context.keys))] }
+    return [.open(WhyOverlay(.event(answer), of: nil, in: run, context))]
+  }
+
+  private static func openSubjects(in run: Run, _ context: RenderContext) -> [Account.Subject] {
+    run.whySubjects(about: context.ui.selectedNode, following: context.followed?.life.id)
+  }
+
+  private mutating func listSubjects(in run: Run, _ context: RenderContext) {
+    subjects = context.refusal(of: .whyNot) == nil ? Self.openSubjects(in: run, context) : []
+    if let subject, !subjects.contains(subject) { subjects.insert(subject, at: 0) }
+    names = subjects.map(run.name)
+    asked = (run.bookmark, context.ui.selectedNode, context.news?.lead.event)
+  }
+
+  // MARK: Keeping up with the run
 
   mutating func follow(_ context: RenderContext) {
-    guard let run = context.source.run, run.bookmark != followed else { return }
-    let event = Self.subject(context)
-    if event != why?.event || run.branch != followed.branch { explain(event, of: run) }
-    followed = run.bookmark
+    guard let run = context.source.run else { return }
+    if case .event(var answer) = part {
+      answer.follow(run, context)
+      part = .event(answer)
+    }
+    let hasNewNode: Bool = asked.node != context.ui.selectedNode
+    // A search for every tick and heartbeat would stall a run that is playing.
+    let isQuiet: Bool = (context.ui.isPlaying || run.isAtLiveHead) && asked.newsEvent == context.news?.lead.event
+    guard hasNewNode || (run.bookmark != asked.place && !isQuiet) else { return }
+    switch (part, subject) {
+    case (.standing(let account), let former?):
+      let open: [Account.Subject] = Self.openSubjects(in: run, context)
+      // The view stays with a goal that has just been reached, so that the user sees it happen.
+      let isAwaited: Bool = account.diagnosis?.hasHappened == false && run.branch == asked.place.branch && run.cursor > asked.place.event
+      let stays: Bool = !hasNewNode && (open.contains(former) ? hasChosen : isAwaited)
+      subject = stays ? former : open[0]
+      hasChosen = hasChosen && stays
+      part = .standing(Account(of: stays ? former : open[0], in: run))
+      cursor.offset = 0
+    case (.life(let steps, _), let request?): part = .life(steps, Account(of: request, in: run))
+    default: break
+    }
+    listSubjects(in: run, context)
   }
 
-  private var why: Why? { whys.dropFirst(cursor.selected).first }
+  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
+    guard case .life(var steps, let account) = part else { return }
+    steps.reveal(context)
+    part = .life(steps, account)
+  }
 
-  private var causeCount: Int { why?.causes.count ?? 0 }
+  // MARK: Keys
 
-  /// The number of the cause that Enter goes to.
-  private var selectedCause: Int { min(chosenCause ?? causeCount, causeCount) }
+  private var tabCount: Int { subjects.count + 1 }
+  private var selectedTab: Int { subject.flatMap(subjects.firstIndex) ?? subjects.count }
 
   var keyHints: [KeyHintSpec] {
-    Self.allKeyHints.map { hint in
-      var hint = hint
-      switch hint.actions.first {
-      case .choose where causeCount == 0, .changeLook where causeCount < 2: hint.place = .help
-      // That cause may be out of view.
-      case .choose: hint.label = "to cause \(selectedCause)"
-      default: break
-      }
-      return hint
+    switch part {
+    case .life: LifeSteps.keyHints + Self.subjectKeyHints.map(Self.onBar)
+    case .event(let answer): answer.keyHints + Self.subjectKeyHints.map(Self.onBar) + KeyHintSpec.view(openedBy: .why)
+    case .standing(let account):
+      Self.subjectKeyHints + [KeyHintSpec(.choose, label: "do it", place: account.advice == nil ? .help : .everywhere)]
+        + [KeyHintSpec.rows("scroll", place: .help)] + KeyHintSpec.view(openedBy: .whyNot)
     }
   }
 
-  func rowCount(_ context: RenderContext) -> Int { whys.count }
-  func isChosenByClick(_ row: Int) -> Bool { false }
-
-  mutating func choose(_ context: RenderContext) -> [ScreenAction] {
-    jump(toCause: selectedCause, context) ?? [.inform("No earlier event caused this one.")]
-  }
-
-  /// The causes' rows follow those of the event's lines.
-  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    chosenCause = nil
-    guard case .choice(let row) = target, row >= whys.count else { return clickRow(target, context) }
-    return jump(toCause: row - whys.count + 1, context) ?? []
+  /// For a part whose own keys fill the frame.
+  private static func onBar(_ hint: KeyHintSpec) -> KeyHintSpec {
+    var hint = hint
+    if hint.place != .help { hint.place = .bar }
+    return hint
   }
 
   mutating func handleOwnKey(_ press: KeyPress, _ context: RenderContext) -> [ScreenAction]? {
-    if press.action == .changeLook {
-      guard causeCount > 1 else { return [.inform("There is no other cause.")] }
-      chosenCause = selectedCause % causeCount + 1
+    guard let run = context.source.run else { return nil }
+    switch (press.action, part) {
+    case (.nextPane, _): return select(tab: (selectedTab + 1) % tabCount, in: run, context)
+    case (.previousPane, _): return select(tab: (selectedTab + tabCount - 1) % tabCount, in: run, context)
+    case (.choose, .life): return LifeSteps.goingToLongestWait(context)
+    case (_, .life): return nil
+    case (.close, _), (.why, _), (.whyNot, _):
+      // Only closing the life ends the following.
+      guard let request = context.followed?.life.id else { return nil }
+      self = WhyOverlay(lifeOf: request, in: run, context)
       return []
+    case (.choose, .standing(let account)):
+      let current: Account? = run.bookmark == asked.place ? account : subject.map { Account(of: $0, in: run) }
+      return current?.advice.map { [.pause, .followAdvice($0)] } ?? [.problem("There are no commands to run.")]
+    case (_, .standing): return nil
+    case (_, .event(var answer)):
+      defer { part = .event(answer) }
+      let actions: [ScreenAction]? = answer.handle(press, in: run)
+      if actions != nil { cursor.offset = 0 }
+      return actions
     }
-    if press.action != .choose { chosenCause = nil }
-    if cursor.turnPage(press.action) { return [] }
-    cursor.offset = 0
-    return press.digit.flatMap { jump(toCause: $0, context) }
   }
 
-  /// Goes to the event that caused this one and explains that event. Pressing Enter repeatedly thus leads back to the root cause.
-  private mutating func jump(toCause number: Int, _ context: RenderContext) -> [ScreenAction]? {
-    guard let why, number > 0, number <= why.causes.count, let run = context.source.run else { return nil }
-    let event = why.causes[number - 1].event
-    explain(event, of: run)
-    followed.event = event
-    return [.pause, .seek(event)]
+  /// The choices of a part are numbered after the tabs.
+  mutating func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
+    guard case .choice(let choice) = target, let run = context.source.run else { return [] }
+    if choice < tabCount { return select(tab: choice, in: run, context) }
+    switch part {
+    case .life: return [.pause, .reach(choice - tabCount)]
+    case .standing: return []
+    case .event(var answer):
+      defer { part = .event(answer) }
+      return answer.click(row: choice - tabCount, in: run)
+    }
   }
+
+  private mutating func select(tab: Int, in run: Run, _ context: RenderContext) -> [ScreenAction] {
+    subject = tab < subjects.count ? subjects[tab] : nil
+    part = subject.map { .standing(Account(of: $0, in: run)) } ?? .event(EventAnswer(EventAnswer.subject(context), of: run))
+    hasChosen = true
+    cursor.offset = 0
+    return []
+  }
+
+  // MARK: Content
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {
-    guard let why else { return DialogContent(title: "Why", body: [.paragraph(StyledText(Self.startText(context.keys)))]) }
-    let selectedLine = chosenCause == nil ? cursor.selected : nil
-    var lines = whys.indices.map { DialogLine.item(heading($0, context)).choosing($0, selected: selectedLine) }
-    lines += [.blank, .reason(StyledText(context.namingAsPictures(why.paragraph)))]
-    lines += why.arithmetic.map { .item(StyledText("    ") + StyledText($0, .match)) }
-    if !why.causes.isEmpty { lines += [.blank, .paragraph(StyledText("caused by", .dim))] }
-    for (position, cause) in why.causes.enumerated() {
-      let number = "\(position + 1)"
-      let isChosen = position + 1 == chosenCause
-      let pointer = isChosen ? "\(context.ui.glyphs.pointer)" : " "
-      let text =
-        StyledText("\(pointer) \(number) ", .text, .bold) + StyledText("event \(cause.event)  ", .dim)
-        + StyledText(context.namingAsPictures(cause.text))
-      var line = DialogLine.item(text, target: .choice(whys.count + position))
-      line.isSelected = isChosen
-      lines.append(line)
+    let age: String = context.source.bookmark == asked.place ? "" : ", as of event \(asked.place.event)"
+    var content: DialogContent
+    switch part {
+    case .event(let answer): content = answer.content(firstChoice: tabCount, context)
+    case .life(let steps, let account):
+      content = steps.content(in: room, firstChoice: tabCount, context)
+      // The steps keep up with a run that is playing, and an older account would contradict them.
+      guard age.isEmpty else { break }
+      let endsWithCurrentStatus: Bool = context.followed?.life.pending != nil && context.source.run?.isAtHead == true
+      content.body = content.body.dropLast(endsWithCurrentStatus ? 1 : 0) + [.blank] + account.standingLines(width: room.width)
+    case .standing(let account):
+      let lines: [DialogLine] = account.pastLines + account.standingLines(width: room.width) + account.evidenceLines
+      content = DialogContent(title: account.title + age, body: lines, buttons: account.advice == nil ? [] : [(.choose, "Do it")])
     }
-    if let citation = why.citation { lines += [.blank, .reason(StyledText(citation, .explanation))] }
-    // The keys step from the run's event, not from the explained one.
-    let place = why.event == context.cursor ? "" : " (the run is at \(context.cursor))"
-    return DialogContent(title: "Why, event \(why.event)" + place, body: lines, scrolling: chosenCause == nil ? .text : .table)
+    // On the web page's stage each tab takes a line, which would push the answer down.
+    if context.ui.paintsVectors { content.footer.append(tabs) } else { content.header.insert(tabs, at: 0) }
+    return content
   }
 
-  private func heading(_ position: Int, _ context: RenderContext) -> StyledText {
-    let why = whys[position]
-    let isSelected = position == cursor.selected
-    var line = StyledText(isSelected ? "\(context.ui.glyphs.pointer) " : "  ", .borderFocused, .bold)
-    line.append("\(why.label) ".padded(toColumns: 7), .dim)
-    line.append(why.node.map { nodeName($0) + " " } ?? "", .text, .bold)
-    line.append(context.namingAsPictures(why.headline), isSelected ? .title : .dim, isSelected ? .bold : [])
+  private var tabs: DialogLine {
+    var line = DialogLine(kind: .tabs(selected: selectedTab))
+    for (position, name) in (names + ["event"]).enumerated() {
+      let style = position == selectedTab ? Style(.tabActive, .bold) : Style(.tab)
+      line.append(link: StyledText(" \(name) ", style), to: .choice(position))
+    }
     return line
   }
 }

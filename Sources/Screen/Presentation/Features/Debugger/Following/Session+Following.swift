@@ -5,11 +5,11 @@ import Runs
 // Following one request.
 extension Session {
   mutating func follow(request id: RequestLife.ID) -> [ScreenAction] {
-    guard let request = run.flatMap({ FollowedRequest(id, in: $0) }) else {
+    guard let run, let request = FollowedRequest(id, in: run) else {
       return [.problem("That request was refused at once, so there is nothing to follow.")]
     }
     followed = request
-    return [.clearNotice, .open(LifeOverlay())]
+    return [.clearNotice, .open(WhyOverlay(lifeOf: id, in: run, context(nil, keys: keys)))]
   }
 
   func following(name: String) -> ScreenAction {

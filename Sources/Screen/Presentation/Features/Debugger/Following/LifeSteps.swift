@@ -3,10 +3,9 @@ import Narration
 import Runs
 import TerminalUI
 
-/// Lists the life of the followed request. Closing it ends the following.
-struct LifeOverlay: TextDialog {
-  static let place: String = "the life of a request"
-  static let allKeyHints: [KeyHintSpec] = [
+/// Lists every step of the followed request, with its time.
+struct LifeSteps: Sendable {
+  static let keyHints: [KeyHintSpec] = [
     KeyHintSpec(.nextMilestone, .previousMilestone, label: "its next or previous step", place: .bar).passingThrough(),
     KeyHintSpec(.why, label: "why", place: .bar).passingThrough(), KeyHintSpec(.whyNot, label: "why not", place: .bar).passingThrough(),
     KeyHintSpec.rows("scroll", place: .frame), KeyHintSpec(.choose, label: "go to the longest wait", place: .frame),
@@ -14,15 +13,13 @@ struct LifeOverlay: TextDialog {
   ]
   private static let timeWidth: Int = " 0.75 ms".count
 
-  let shape: DialogShape = .view(.life, height: 13)
-  var cursor = ListCursor()
   private var shownPlace: Bookmark?
   /// The line to scroll to in this frame: at first the longest wait, and after a move the current step.
   private var revealed: Int?
 
   init() {}
 
-  mutating func fit(to room: Size, over screen: () -> CellBuffer, _ context: RenderContext) {
+  mutating func reveal(_ context: RenderContext) {
     defer { shownPlace = context.source.bookmark }
     revealed = nil
     guard shownPlace != context.source.bookmark, let lines = context.followed?.life.lines else { return }
@@ -34,20 +31,16 @@ struct LifeOverlay: TextDialog {
     lines.lastIndex { $0.step?.event ?? .max <= context.cursor }
   }
 
-  func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
+  static func goingToLongestWait(_ context: RenderContext) -> [ScreenAction] {
     guard let life = context.followed?.life, let longest = life.longestWait else {
-      return [.choose: [.inform("It has waited no longer than a message takes.")]]
+      return [.inform("It has waited no longer than a message takes.")]
     }
     let advice = "The longest wait begins here. Press \(context.keys.name(of: .whyNot)) to see what is missing."
-    return [.choose: [.pause, .reach(life.waits[longest].events.lowerBound), .inform(advice)]]
+    return [.pause, .reach(life.waits[longest].events.lowerBound), .inform(advice)]
   }
 
-  func click(_ target: HitArea.Target, _ context: RenderContext) -> [ScreenAction] {
-    guard case .choice(let event) = target else { return [] }
-    return [.pause, .reach(event)]
-  }
-
-  func content(in room: Size, _ context: RenderContext) -> DialogContent {
+  /// - Parameter firstChoice: A click on a step chooses this number plus the step's event.
+  func content(in room: Size, firstChoice: Int, _ context: RenderContext) -> DialogContent {
     guard let followed = context.followed else { return DialogContent() }
     let lines = followed.life.lines
     let current = Self.current(among: lines, context)
@@ -55,6 +48,7 @@ struct LifeOverlay: TextDialog {
     var content = DialogContent(title: "The life of \(followed.life.name)", scrolling: .table)
     content.body = lines.indices.map { position in
       var line = Self.line(lines[position], isCurrent: position == current, eventWidth: eventWidth, context)
+      line.target = lines[position].step.map { .choice(firstChoice + $0.event) }
       // The line after a step says what it led to.
       if let revealed { line.isSelected = position == revealed || position == revealed + 1 }
       return line
@@ -72,13 +66,12 @@ struct LifeOverlay: TextDialog {
     let time = line.step.map { durationText($0.microseconds) } ?? ""
     var text = StyledText(line.text, line.step?.kind.role ?? .dim, isCurrent ? .bold : [])
     if line.isLongestWait { text = StyledText(line.text, .warning) + StyledText(": the longest wait", .warning, .bold) }
-    let target = line.step.map { HitArea.Target.choice($0.event) }
     if context.ui.paintsVectors {
-      return DialogLine(cells: [StyledText(time.isEmpty ? "" : time + ": ", .dim) + text], target: target, isSelected: isCurrent)
+      return DialogLine(cells: [StyledText(time.isEmpty ? "" : time + ": ", .dim) + text], isSelected: isCurrent)
     }
     var margin = StyledText(isCurrent ? "\(context.ui.glyphs.pointer) " : "  ", .borderFocused, .bold)
     margin.append(event.padded(toColumns: eventWidth, .right) + time.padded(toColumns: timeWidth, .right) + "  ", isCurrent ? .text : .dim)
-    return DialogLine(cells: [margin + text], target: target, hangingIndent: margin.columns + 2)
+    return DialogLine(cells: [margin + text], hangingIndent: margin.columns + 2)
   }
 }
 
