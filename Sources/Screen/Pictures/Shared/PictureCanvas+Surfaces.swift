@@ -44,9 +44,23 @@ extension PictureCanvas {
   }
 }
 
+extension CellBuffer {
+  /// Leaves grey text on the panels and the tiles. A reversed tile loses its fill, and so its half blocks too.
+  package mutating func dim() {
+    for y in 0..<size.height {
+      for x in 0..<size.width where self[x, y].style.attributes.contains(.extendsReversed) {
+        fill(Rect(x: x, y: y, width: 1, height: 1), self[x, y].style)
+      }
+    }
+    restyle(bounds) { style in
+      if !style.attributes.contains(.extendsSurface) { style = Style(.dim, on: style.surface) }
+    }
+  }
+}
+
 extension Style {
   /// The style of the half blocks that continue this style's background. Nil if it has none.
-  var edge: Style? { attributes.contains(.reverse) ? Style(role) : surface.map { Style($0, .extendsSurface) } }
+  var edge: Style? { attributes.contains(.reverse) ? Style(role, .extendsReversed) : surface.map { Style($0, .extendsSurface) } }
 
   /// Turns an upper half block into a lower one. In many fonts, the lower half block leaves a seam under itself.
   var upsideDown: Style { Style(role, attributes.union(.reverse), on: surface) }

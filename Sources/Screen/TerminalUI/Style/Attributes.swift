@@ -17,6 +17,8 @@ package struct Attributes: OptionSet, Hashable, Sendable {
   package static let plainWithoutColor = Attributes(rawValue: 16)
   /// Draws in the colour of the role's background, so that a half block can extend a surface by half a row.
   package static let extendsSurface = Attributes(rawValue: 32)
+  /// Marks a half block that extends reversed text by half a row. It changes nothing on the screen.
+  package static let extendsReversed = Attributes(rawValue: 64)
 
   /// The attribute names used in theme files, in bit order.
   package static let named: [(name: String, attribute: Attributes)] = [

@@ -27,6 +27,7 @@ package struct Theme: Hashable, Sendable {
     let plain = self[.text]
     var attributes = look.attributes(at: depth).union(style.attributes)
     if style.surface != nil { attributes.formUnion(ground.attributes(at: depth).intersection([.reverse, .underline])) }
+    attributes.remove(.extendsReversed)
     let ink = attributes.remove(.extendsSurface) == nil ? look.foreground : look.background
     let foreground = Self.firstColor(of: [ink, ground.foreground, plain.foreground], at: depth)
     let background = Self.firstColor(of: [ground.background, plain.background], at: depth)

@@ -1,6 +1,7 @@
 import Raft
 import TerminalUI
 import Testing
+import UserFiles
 
 @testable import Presentation
 
@@ -40,6 +41,15 @@ import Testing
     #expect(driver.application.run.firstCrashedNode == nil)
     driver.application.click(on: "choice 3")
     #expect(driver.application.run.firstCrashedNode == 4)
+  }
+
+  @Test func aDimmedTileHasNoGreyEdges() throws {
+    let driver = ScreenDriver.opening()
+    let theme = try ThemeLibrary { _ in nil }.theme(named: ThemeLibrary.defaultName)
+    driver.type("p\n}:")
+    let frame = driver.application.frame(size: Size(width: 120, height: 36), glyphs: GlyphSet.unicode.painted(in: theme))
+    let edges = (0..<36).flatMap(frame.row).filter { $0.character == "▀" }
+    #expect(!edges.isEmpty && edges.allSatisfy { $0.style.attributes.contains(.extendsSurface) })
   }
 
   @Test func onlyDeclaredKeysPassThrough() {

@@ -15,7 +15,7 @@ extension Canvas {
     hit(bounds, .beside)
     let isBesideLogs = backdrop == .logs && (context.dialogDock != nil || showsSheets)
     if backdrop != .visible && !isBesideLogs {
-      buffer.restyle(bounds) { $0 = Style(.dim, on: $0.surface) }
+      buffer.dim()
       hosted.isDimmed = true
     }
     draw(dialog, isFocused: true, context)
