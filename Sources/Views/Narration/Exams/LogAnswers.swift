@@ -126,6 +126,10 @@ package struct LogAnswers: Sendable {
       sentences.append(
         "The next leader will have \(Self.indexes(safeCount + 1, keptCount)) of \(source)'s log\(safeCount > 0 ? " too" : "").")
     }
+    let rivals: [NodeID] = settings.givenLogs.enumerated().compactMap { position, log in
+      zip(log.entries, first.entries.prefix(keptCount)).contains { $0.term != $1.term } ? NodeID(position + 1) : nil
+    }
+    if !rivals.isEmpty { sentences.append("The next leader overwrites the entries that differ from those, at \(nodeNames(rivals)).") }
     guard let forecast else {
       let hasMore = settings.givenLogs.contains { $0.entries.count > keptCount }
       if hasMore { sentences.append("Any entry from index \(keptCount + 1) on can still be overwritten.") }

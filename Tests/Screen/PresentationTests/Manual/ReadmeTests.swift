@@ -54,7 +54,7 @@ import UserFiles
         driver.press(.enter)
         driver.finishJob()
         #expect(driver.shows("These logs are possible."))
-        return driver.application.picture(.svg, of: nil, size: Size(width: 100, height: 26), glyphs: .unicode, theme: theme)
+        return driver.application.picture(.svg, of: nil, size: Size(width: 100, height: 27), glyphs: .unicode, theme: theme)
       case .election: driver.command("lesson leader-election 3")
       case .safety: driver.command("lesson safety-in-one-picture 2")
       case .collision:

@@ -23,7 +23,9 @@ import Testing
     #expect(answers.candidacies.map(\.voters.count) == [5, 4, 2, 6, 7, 3, 1])
     #expect(
       answers.safety == [
-        "Every future leader will have indexes 1 to 9 of S1's log.", "Any entry from index 10 on can still be overwritten.",
+        "Every future leader will have indexes 1 to 9 of S1's log.",
+        "The next leader overwrites the entries that differ from those, at S6 and S7.",
+        "Any entry from index 10 on can still be overwritten.",
       ])
     #expect(terms(try end(of: try #require(answers.history)).logs) == terms(answers.settings.givenLogs))
   }

@@ -15,6 +15,8 @@ struct AnswersTable {
   private let answers: LogAnswers
   private let logs: [GivenState.Log]
   private let room: Size
+  /// Bare numbers look like counts, but leave more room for the logs.
+  private var namesVoters: Bool = true
   private var cellWidth: Int = 0
   /// The offsets that are drawn. A log that is too long loses its start.
   private var offsets: Range<Int> = 0..<0
@@ -25,13 +27,16 @@ struct AnswersTable {
     logs = answers.settings.givenLogs
     let count = logs.map { $0.entries.count + $0.slots.count }.max() ?? 0
     let labelWidth = logs.flatMap { log in (0..<count).map { Self.label(at: $0, in: log).columns } }.max() ?? 1
-    let width = room.width - Self.nameWidth - (answers.candidacies.map { election(of: $0).columns }.max() ?? 0)
     let narrowest = max(labelWidth, "\(count)".columns) + 1
+    if narrowest * count > widthForLogs { namesVoters = false }
+    let width: Int = widthForLogs
     cellWidth = (narrowest + 2) * count <= width ? narrowest + 2 : narrowest
     let shownCount = min(max(width / cellWidth, 1), count)
     let first = min(count - shownCount, (marks.values.flatMap { $0 }.min() ?? .max) - 1)
     offsets = first..<first + shownCount
   }
+
+  private var widthForLogs: Int { room.width - Self.nameWidth - (answers.candidacies.map { election(of: $0).columns }.max() ?? 0) }
 
   private var marks: [NodeID: [Int]] { if case .impossible(_, let marks)? = answers.verdict { marks } else { [:] } }
 
@@ -71,7 +76,7 @@ struct AnswersTable {
 
   private func election(of candidacy: LogAnswers.Candidacy) -> StyledText {
     let result = candidacy.canWin ? StyledText("  can win   ", .success, .bold) : StyledText("  cannot win", .dim)
-    let voters = candidacy.voters.map { "\($0)" }.joined(separator: " ")
+    let voters = candidacy.voters.map { namesVoters ? nodeName($0) : "\($0)" }.joined(separator: " ")
     return result + StyledText("  votes: " + voters, candidacy.canWin ? .text : .dim)
   }
 }

@@ -51,7 +51,9 @@ struct LogsPrompt: PromptDialog {
 
   func submit(_ context: RenderContext) -> [ScreenAction] {
     if editor.text.isEmpty, let given { return AnswersJob(suggestion, of: given).start() }
-    return Self.actions(for: editor.text.isEmpty ? suggestion : editor.text, in: context.source)
+    // A line of the manual or of a scenario may be pasted whole.
+    let command: String = [":logs ", "logs ", "given logs "].first { editor.text.hasPrefix($0) } ?? ""
+    return Self.actions(for: editor.text.isEmpty ? suggestion : String(editor.text.dropFirst(command.count)), in: context.source)
   }
 
   func content(in room: Size, _ context: RenderContext) -> DialogContent {

@@ -33,6 +33,14 @@ import Testing
     #expect(driver.shows("S2 or S3 can win"))
   }
 
+  @Test(arguments: [":logs 567 58 58", "given logs 5 6 7 | 5 8 | 5 8"]) func theFieldTakesAWholeCommand(line: String) {
+    #expect(answering(.paste(line), .enter).shows("S2 or S3 can win"))
+  }
+
+  @Test func figure7FitsASmallScreenWhole() {
+    #expect(answering(.enter).picture(80, 24).contains(/S1 +t1 t1 t1 t4/))
+  }
+
   @Test func anyOtherKeyActsOnTheLogs() {
     let driver = answering(.paste("567 58 58"), .enter)
     driver.type("2x")
