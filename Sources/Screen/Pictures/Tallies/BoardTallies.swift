@@ -200,7 +200,7 @@ struct BoardTallies {
       return ["\(subject) is committed, but no running node knows that yet", "\(subject) is committed"]
     }
     guard let leader = view.leader.map(view.name) else { return ["no leader is counting, so it waits for one", "no leader is counting"] }
-    return ["\(leader) has nothing to count, so it cannot commit yet", "\(leader) has nothing to count"]
+    return ["\(leader) has nothing to count"]
   }
 }
 

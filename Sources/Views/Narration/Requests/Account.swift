@@ -145,7 +145,7 @@ extension Run {
     switch subject {
     case .request(let id):
       guard let record = cluster.requestHistory.records.last(where: { $0.event == id }) else { return "the request" }
-      return (record.isRead ? "read " : "") + FallBack.label(record.value)
+      return record.isRead ? "read \(FallBack.label(record.value)) at \(nodeName(record.node))" : FallBack.label(record.value)
     case .goal(.commit(let index, _)): return "commit \(index)"
     case .goal(.elect(let node)): return "elect \(nodeName(node))"
     case .goal(.fastTrack): return "fast track"

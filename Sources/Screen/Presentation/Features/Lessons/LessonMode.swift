@@ -91,6 +91,7 @@ struct LessonMode: Sendable {
     let selection = session.selection
     let place = context.source.bookmark
     context.ui.isQuestionOpen = reader.hasOpenQuestion(at: place)
+    context.ui.hasQuestionAhead = reader.hasQuestionAhead(of: place)
     context.ui.isInExercise = isInExercise
     context.ui.highlights = reader.highlights(at: place)
     guard isInFront, let run = context.source.run else { return }

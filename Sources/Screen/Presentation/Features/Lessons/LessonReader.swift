@@ -118,6 +118,11 @@ struct LessonReader: Sendable {
 
   func hasOpenQuestion(at place: Bookmark) -> Bool { question(at: place) != nil && answers[position] == nil }
 
+  /// Whether the run is at the page's unanswered question, or has been stepped back from it.
+  func hasQuestionAhead(of place: Bookmark) -> Bool {
+    stop.question != nil && answers[position] == nil && place.branch == branch && place.event <= stop.event
+  }
+
   /// The index of the page whose movement includes an event of the lesson. If several pages rest on it, the last one.
   func position(ofEvent event: Int) -> Int {
     stops.lastIndex { $0.event == event } ?? stops.firstIndex { $0.event > event } ?? stops.count - 1

@@ -56,6 +56,8 @@ struct RenderContext: Sendable {
     var isPlaying = false
     /// Whether a lesson question is unanswered. Anything that would reveal the answer is hidden until then.
     var isQuestionOpen = false
+    /// Also true after a step back from that question, when a forecast would still reveal the answer.
+    var hasQuestionAhead: Bool = false
     var isInExercise: Bool = false
     /// Whether the reader has selected a node on the lesson's current page.
     var hasSelectedNode: Bool = false
@@ -136,7 +138,7 @@ struct RenderContext: Sendable {
   /// While a lesson question is unanswered, returns a notice that refuses `action` because it would reveal the answer. Otherwise, returns
   /// nil.
   func refusal(of action: Action) -> [ScreenAction]? {
-    guard ui.isQuestionOpen else { return nil }
+    guard ui.hasQuestionAhead else { return nil }
     let text = "That would reveal the answer. Guess first, or press \(keys.name(of: .choose)) to see it."
     return [.showNotice(Notice(text: text, kind: .information))]
   }

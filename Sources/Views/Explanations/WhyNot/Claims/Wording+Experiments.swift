@@ -5,7 +5,10 @@ import TextFormats
 // Votes, and the results of experiments on copies of the cluster.
 extension Wording {
   static func outlook(_ outcome: GoalOutcome, for goal: Goal) -> String {
-    outcome.replaced == nil && !goal.isOnlyFilled(by: outcome) ? "waiting is enough" : "if you only wait, \(outcome.text)"
+    guard outcome.replaced == nil && !goal.isOnlyFilled(by: outcome) else { return "if you only wait, \(outcome.text)" }
+    // That is why the advice may be a repair all the same.
+    let endangered: [String] = outcome.endangered.map { EntryValue($0).quoted }
+    return "waiting is enough" + (endangered.isEmpty ? "" : ", but \(list(endangered)) may then be overwritten")
   }
 
   static func miss(_ fallBack: FallBack?) -> String { fallBack.map { "missed the fast track: " + $0.text } ?? "did not commit fast" }

@@ -27,8 +27,8 @@ extension WhyNot.Advice {
     var run: Run = start
     var groups: [(inputs: [Input], areSteps: Bool)] = []
     for input in planned where !goal.isDecided(in: run.cluster) {
-      // Before the end of a branch, `step` replays the journal.
-      let isStep: Bool = input == (run.isAtHead ? run.nextStepInput() : run.input(of: run.cursor + 1))
+      // Before the end of a branch, `step` replays the journal. A repair in the journal is still spelled out, because it is what helps.
+      let isStep: Bool = input == run.nextStepInput() && (run.isAtHead || input == run.input(of: run.cursor + 1))
       if isStep {
         run.stepForward()
       } else if (try? run.perform(Command(for: input))) == nil {

@@ -18,6 +18,25 @@ import Testing
     #expect(answer.contains("has applied index 2, but") && !answer.contains("does not know"), "\(answer)")
   }
 
+  @Test func aRepairIsAdvisedBesideWaitingOnlyWithAReason() {
+    let driver = ScreenDriver.opening()
+    driver.type("1p\n|\n4p\nW")
+    #expect(driver.words().contains("Waiting is enough, but ‘x’ may then be overwritten.") && driver.shows(":reconnect"))
+  }
+
+  @Test func aRepairThatWasUndoneIsNamedAgain() {
+    let driver = ScreenDriver.opening()
+    driver.type("345x2p\n}W\nu")
+    #expect(driver.shows("Run  :restart 3"))
+  }
+
+  @Test(arguments: [("2p\n}}}}:why x\nh4x", "‘x’ is answered"), (":read 4 k\n}:read 3 k\nuW\n", "is answered")])
+  func aRequestStaysTheSubjectOnANewBranch(keys: String, sentence: String) {
+    let driver = ScreenDriver.opening()
+    driver.type(keys)
+    #expect(driver.application.run.branch != 0 && driver.shows(sentence))
+  }
+
   @Test func aSlowLinkIsNotBlamedForAnOutdatedLog() throws {
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster nodes=4 seed=31988 fast")).run))
     driver.type(":slow 4 150\n:propose 2 x\n}}}:read 3 k\n}}}:settle\n:cut 1>2\n:propose 2 y\n}}}}:wait 3000\n")

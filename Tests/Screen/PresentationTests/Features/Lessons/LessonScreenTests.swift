@@ -116,6 +116,17 @@ extension ScreenDriver {
     #expect(driver.shows("The commit took two."))
   }
 
+  @Test func anOpenQuestionHidesLaterEventsAndOutlastsAStepBack() throws {
+    let driver = try story()
+    driver.type("LL")
+    let event = driver.application.cursor
+    driver.command("why \(event + 1)")
+    #expect(driver.application.topOverlayName == nil && driver.shows("That would reveal the answer"))
+    driver.command("goto \(event - 1)")
+    driver.type("W")
+    #expect(driver.application.cursor == event - 1 && driver.application.topOverlayName == nil)
+  }
+
   @Test("An open question hides the votes, W and R until the reader answers or experiments") func covers() throws {
     let driver = try story()
     driver.type("LL")

@@ -62,6 +62,7 @@ struct WhyOverlay: TextDialog {
   }
 
   static func open(at event: Int, in run: Run, _ context: RenderContext) -> [ScreenAction] {
+    if event > run.cursor, let refusal = context.refusal(of: .why) { return refusal }
     let answer = EventAnswer(event, of: run)
     guard !answer.isEmpty else { return [.problem(EventAnswer.startText(context.keys))] }
     return [.open(WhyOverlay(.event(answer), of: nil, in: run, context))]
@@ -94,8 +95,14 @@ struct WhyOverlay: TextDialog {
     case (.standing(let account), let former?):
       let open: [Account.Subject] = Self.openSubjects(in: run, context)
       // The view stays with a goal that has just been reached, so that the user sees it happen.
-      let isAwaited: Bool = account.diagnosis?.hasHappened == false && run.branch == asked.place.branch && run.cursor > asked.place.event
-      let stays: Bool = !hasNewNode && (open.contains(former) ? hasChosen : isAwaited)
+      let isAwaited: Bool = account.diagnosis?.hasHappened == false && run.cursor > asked.place.event
+      let isWanted: Bool =
+        switch former {
+        case _ where open.contains(former): hasChosen
+        case .request(let id): (hasChosen || isAwaited) && run.cluster.requestHistory.records.contains { $0.event == id }
+        case .goal: isAwaited
+        }
+      let stays: Bool = isWanted && !hasNewNode
       subject = stays ? former : open[0]
       hasChosen = hasChosen && stays
       part = .standing(Account(of: stays ? former : open[0], in: run))
@@ -204,7 +211,7 @@ struct WhyOverlay: TextDialog {
   private var tabs: DialogLine {
     var line = DialogLine(kind: .tabs(selected: selectedTab))
     for (position, name) in (names + ["event"]).enumerated() {
-      let style = position == selectedTab ? Style(.tabActive, .bold) : Style(.tab)
+      let style = position == selectedTab ? Style(.tabActive, [.bold, .reverse]) : Style(.tab)
       line.append(link: StyledText(" \(name) ", style), to: .choice(position))
     }
     return line
