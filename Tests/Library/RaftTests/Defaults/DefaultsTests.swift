@@ -44,6 +44,7 @@ import Testing
   @Test("A leader may send while it writes") func earlySend() throws {
     let former = StartingPoint.fast.with("") { $0.rules.legacy.release = .release10 }
     try expect(leaderSendsEarly, rightFrom: .fast, wrongFrom: former)
+    try expect(leaderSendsEarly, rightFrom: .fast, wrongFrom: StartingPoint.fast.breaking(.promisesSentWhileWriting))
   }
 
   @Test(
