@@ -61,6 +61,8 @@ struct DebuggerBenchmark: ParsableCommand {
     var screen = start
     for character in keys { screen.handle(.character(character)) }
     var frame = screen.frame(size: size, glyphs: .unicode)
+    // A race in the background is not the key's work.
+    while screen.wakeAfterMilliseconds != nil { _ = screen.elapse(milliseconds: 1) }
     let time = ContinuousClock().measure {
       screen.handle(key)
       while screen.wakeAfterMilliseconds != nil { _ = screen.elapse(milliseconds: 1) }
