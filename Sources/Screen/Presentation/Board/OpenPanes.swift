@@ -48,7 +48,7 @@ struct OpenPanes: Sendable {
       return
     }
     if views.contains(.life) {
-      session.notice = Notice(text: "Stopped following \(followed.life.name): that request is on another branch.", kind: .information)
+      session.notice = Notice(text: "Stopped following \(followed.life.name): this branch does not have that request.", kind: .information)
     }
     stopFollowing(in: &session)
   }

@@ -6,7 +6,7 @@ import TextFormats
 extension Wording {
   static func outlook(_ outcome: GoalOutcome, for goal: Goal) -> String {
     guard outcome.replaced == nil && !goal.isOnlyFilled(by: outcome) else { return "if you only wait, \(outcome.text)" }
-    // That is why the advice may be a repair all the same.
+    // The advice may be a repair that saves these values.
     let endangered: [String] = outcome.endangered.map { EntryValue($0).quoted }
     return "waiting is enough" + (endangered.isEmpty ? "" : ", but \(list(endangered)) may then be overwritten")
   }

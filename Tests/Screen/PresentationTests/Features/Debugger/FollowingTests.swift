@@ -125,6 +125,16 @@ import Testing
     #expect(words.contains("The life of ‘x’"))
   }
 
+  @Test func theOutlookDoesNotFlickerWhileTheRunPlays() {
+    driver.type("2p\n}K*")
+    #expect(words.contains("Waiting is enough"))
+    driver.type(" ")
+    for _ in 0..<10 {
+      driver.wait(500)
+      #expect(!words.contains("Waiting is enough"))
+    }
+  }
+
   @Test func theSlowestOfManyIsOffered() throws {
     for line in ["crash 1", "load 20"] { driver.command(line) }
     let slowest = try #require(driver.application.run.resultSummary.slowest)

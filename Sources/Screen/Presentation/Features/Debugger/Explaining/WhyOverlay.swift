@@ -195,8 +195,8 @@ struct WhyOverlay: TextDialog {
     case .event(let answer): content = answer.content(firstChoice: tabCount, context)
     case .life(let steps, let account):
       content = steps.content(in: room, firstChoice: tabCount, context)
-      // The steps keep up with a run that is playing, and an older account would contradict them.
-      guard age.isEmpty else { break }
+      // Only the steps keep up with every event of a run that is playing.
+      if context.ui.isPlaying { break }
       let endsWithCurrentStatus: Bool = context.followed?.life.pending != nil && context.source.run?.isAtHead == true
       content.body = content.body.dropLast(endsWithCurrentStatus ? 1 : 0) + [.blank] + account.standingLines(width: room.width)
     case .standing(let account):
