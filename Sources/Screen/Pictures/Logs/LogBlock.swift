@@ -51,7 +51,8 @@ struct LogBlock {
     func quiet(_ role: StyleRole, on surface: StyleRole) -> Style { Style(role, on: glyphs.isShaded && !isOutline ? surface : nil) }
     if cell.isViolation { return Style(.error, [.bold, .reverse]) }
     if !isRunning { return cell.isSelfApproved ? Style(.crashed) : quiet(.crashed, on: .card) }
-    if cell.isSelfApproved { return .selfApprovedEntry(colourNumber: cell.colourNumber) }
+    // Brackets alone are too thin for the back of a room.
+    if cell.isSelfApproved { return Style.selfApprovedEntry(colourNumber: cell.colourNumber).on(glyphs.isShaded && !isTile ? .card : nil) }
     let termRole = coloursByTerm ? cell.term?.role : nil
     let role = cell.state == .committed ? .committedFast : termRole ?? .leaderApproved
     if isOutline { return Style(role, .bold) }
