@@ -27,7 +27,10 @@ struct TallySentence {
 
   /// Such as `2 votes`.
   private var amount: String {
-    if ackers.count == 1 { return "\(counted(count - 1, noun)) and \(view.name(of: ackers[0]))'s ack" }
+    if ackers.count == 1 {
+      let owner = ackers[0] == tally.counter ? "its own" : "\(view.name(of: ackers[0]))'s"
+      return "\(counted(count - 1, noun)) and \(owner) ack"
+    }
     if ackers.count > 1 { return "\(counted(count - ackers.count, noun)) and \(ackers.count) acks" }
     let side = half.map { $0 == tally.thresholds.first ? " from new voters" : " from old voters" } ?? ""
     return counted(count, noun) + side
