@@ -65,6 +65,13 @@ package struct MessageView: Hashable, Sendable {
       self.purpose = purpose
     }
 
+    /// These tell most contents apart, and hashing every text is slow.
+    @usableFromInline
+    package func hash(into hasher: inout Hasher) {
+      hasher.combine(index)
+      hasher.combine(value)
+    }
+
     /// The verb followed by the value, such as `append x`.
     package var summary: String { value.isEmpty ? verb : "\(verb) \(value)" }
   }

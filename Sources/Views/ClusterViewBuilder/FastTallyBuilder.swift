@@ -57,7 +57,7 @@ struct FastTallyBuilder {
     let explainer = Explainer(cluster)
     let voters: [NodeID] = record.candidates.flatMap { $0.voters } + leader.tracker.config.voters.voters.ids
     let chosen: Entry? = leader.log.entry(at: record.index)
-    let isSplit: Bool = cluster.isFastVoteSplit(at: record.index, of: leader.id)
+    let isSplit: Bool = cluster.isFastVoteSplit(among: record.candidates, at: record.index, of: leader.id)
     let decision = chosen.flatMap { history.choice(of: $0.content, at: record.index, by: leader.id) }
     tally.decidedIn = decision?.event ?? 0
     // The value that was proposed first is at the top, so that rows do not swap places as votes arrive.

@@ -7,7 +7,7 @@ import Simulation
 /// Builds the short labels of messages in the sequence diagram, such as `append x` or `ack`.
 package struct MessageViewBuilder {
   /// The parts of a message that its label depends on.
-  private struct Gist: Equatable {
+  private struct Gist: Hashable {
     let kind: MessageKind
     let term: Term
     let index: LogIndex
@@ -24,16 +24,23 @@ package struct MessageViewBuilder {
       term = message.term
       reject = message.reject
       entries = message.entries
-      index = message.kind == .snapshot ? message.snapshot?.index ?? 0 : message.index
-      commit = message.commit
-      fastCommit = message.fastCommit
+      let isNamedByEntries = !entries.isEmpty && !reject && (kind == .append || kind == .fastProposal || kind == .fastVote)
+      let ownIndex = kind == .snapshot ? message.snapshot?.index ?? 0 : message.index
+      index = isNamedByEntries ? 0 : ownIndex
+      commit = isNamedByEntries ? 0 : message.commit
+      fastCommit = isNamedByEntries ? 0 : message.fastCommit
       hasHint = message.rejectHint != 0
       isForRead = !message.context.isEmpty
       isCopy = message.isCopy
     }
+
+    /// Leaves out the values, which can be large.
+    func hash(into hasher: inout Hasher) {
+      hasher.combine(kind)
+      hasher.combine(entries.last?.index ?? index)
+    }
   }
 
-  private static let recentCountMax: Int = 8
   /// The board tells repeated votes from new ones in a message of up to this many.
   private static let repeatCountMax: Int = 6
 
@@ -42,9 +49,8 @@ package struct MessageViewBuilder {
   private let hasSlowDisks: Bool
   private let ordinaryMicrosecondsMax: UInt64
   private let knownCommits: [(node: NodeID, index: LogIndex)]
-  /// The latest gists and their labels. The messages of a broadcast, and the replies to it, share one.
-  private var gists: [Gist] = []
-  private var labels: [MessageView] = []
+  /// The messages of a broadcast, and the replies to it, share one label.
+  private var labels: [Gist: MessageView] = [:]
 
   package init(values: ValueNames, cluster: Cluster) {
     self.values = values
@@ -54,16 +60,12 @@ package struct MessageViewBuilder {
     knownCommits = cluster.nodes.map { ($0.id, $0.knownCommit) }
   }
 
-  private mutating func labelled(_ item: InFlightMessage) -> MessageView {
-    let gist = Gist(item.message)
-    if let position = gists.indices.last(where: { gists[$0].kind == gist.kind && gists[$0] == gist }) {
-      return MessageView(number: item.number, from: item.sender, to: item.message.to, contentOf: labels[position])
-    }
-    let view = MessageView(number: item.number, from: item.sender, to: item.message.to, content: content(of: gist))
-    if gists.count == Self.recentCountMax { _ = (gists.removeFirst(), labels.removeFirst()) }
-    gists.append(gist)
-    labels.append(view)
-    return view
+  /// A message between no nodes, for others to share its content.
+  private mutating func label(of gist: Gist) -> MessageView {
+    if let known = labels[gist] { return known }
+    let label = MessageView(number: 0, from: noNode, to: noNode, content: content(of: gist))
+    labels[gist] = label
+    return label
   }
 
   /// Not inlined, because the compiler would then copy the network for every message.
@@ -71,7 +73,7 @@ package struct MessageViewBuilder {
   mutating func views(in network: Network) -> [MessageView] { network.messages.map { view(of: $0, status: network.status(of: $0)) } }
 
   private mutating func view(of item: InFlightMessage, status: MessageStatus) -> MessageView {
-    var view: MessageView = labelled(item)
+    var view = MessageView(number: item.number, from: item.sender, to: item.message.to, contentOf: label(of: Gist(item.message)))
     view.delay = item.delay
     view.shownDelay = item.shownDelay(hasSlowDisks: hasSlowDisks)
     view.isReceiverDown = status == .receiverDown
@@ -114,7 +116,7 @@ package struct MessageViewBuilder {
     return commits.event(of: message.index).map { $0 < event } ?? false
   }
 
-  private func content(of message: Gist) -> MessageView.Content {
+  private mutating func content(of message: Gist) -> MessageView.Content {
     var content = MessageView.Content(kind: message.kind, verb: Self.verb(of: message), purpose: message.kind.purpose)
     let entries: [Entry] = message.entries
     switch message.kind {
@@ -154,7 +156,7 @@ package struct MessageViewBuilder {
       var single = message
       for entry in entries {
         single.entries = [entry]
-        content.singleVotes.append(self.content(of: single))
+        content.singleVotes.append(label(of: single).content)
       }
     }
     return content

@@ -23,9 +23,7 @@ struct ValueColours {
     registry = cluster.values
     let records = cluster.requestHistory.records
     let start = max(records.count / Self.blockLength - 1, 0) * Self.blockLength
-    for position in start..<records.count where !records[position].isRead {
-      add(records[position].value, from: records[position].event, to: records[position].commit?.event ?? .max)
-    }
+    for record in records[start...] where !record.isRead { add(record.value, from: record.event, to: record.commit?.event ?? .max) }
     for value in selfApproved.compactMap(registry.value) where !holders.contains(where: { $0.value == value }) {
       add(value, from: .max - 1, to: .max)
     }

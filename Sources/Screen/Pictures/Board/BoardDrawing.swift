@@ -186,23 +186,17 @@ package struct BoardDrawing {
     let grown = playedFrom.flatMap { start in
       canvas.columns?.growing(with: story, look, style, in: layout.waves, events: min(start, event)...event)
     }
-    func afresh(_ story: WaveStory) -> ShownColumns {
-      ShownColumns(WaveLayout(story, style, from: layout.waves.x), in: layout.waves, event: event)
+    func drawing(of slots: [WaveLayout.Slot]) -> WavesDrawing {
+      WavesDrawing(slots, view, look, layout.rows, style, span: layout.waves.x..<layout.waves.maxX)
     }
-    func drawing(of columns: ShownColumns) -> WavesDrawing {
-      WavesDrawing(columns.slots(of: story, style), view, look, layout.rows, style, span: layout.waves.x..<layout.waves.maxX)
+    if let grown {
+      let waves = drawing(of: grown.slots(of: story, style))
+      canvas.columns = grown
+      if !waves.hidesLiveMessages { return waves }
     }
-    var columns = grown ?? afresh(story)
-    var waves = drawing(of: columns)
-    if grown != nil && waves.hidesLiveMessages {
-      columns = afresh(story)
-      waves = drawing(of: columns)
-    }
-    if waves.hidesLiveMessages {
-      columns = afresh(story.withoutHistory)
-      waves = drawing(of: columns)
-    }
-    canvas.columns = columns
+    var waves = drawing(of: WaveLayout(story, style, from: layout.waves.x).slots)
+    if waves.hidesLiveMessages { waves = drawing(of: WaveLayout(story.withoutHistory, style, from: layout.waves.x).slots) }
+    canvas.columns = ShownColumns(waves.slots, in: layout.waves, event: event)
     return waves
   }
 

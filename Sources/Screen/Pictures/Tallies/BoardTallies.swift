@@ -151,7 +151,7 @@ struct BoardTallies {
   private static func uncounted(in view: ClusterView, besides tallies: [VoteTally], _ values: BoardValues) -> [TallyRow] {
     let running = view.nodes.filter { $0.isRunning }
     let committed = running.reduce(0) { max($0, $1.commitIndex) }
-    let counts = tallies.filter { !TallyRow.rows(of: $0, in: view) { $0 }.isEmpty }
+    let counts = tallies.filter { TallyRow.hasRows($0, in: view) }
     return view.columns.indices.compactMap { position in
       let index = view.columns[position].index
       guard index > committed, !counts.contains(where: { $0.covers(index) }) else { return nil }
@@ -174,7 +174,7 @@ struct BoardTallies {
     let committed = running.reduce(0) { max($0, $1.commitIndex) }
     var rows: [TallyRow] = []
     for (position, column) in view.columns.enumerated() where column.index > committed {
-      let counts = tallies.filter { $0.covers(column.index) && !TallyRow.rows(of: $0, in: view) { $0 }.isEmpty }
+      let counts = tallies.filter { $0.covers(column.index) && TallyRow.hasRows($0, in: view) }
       guard !counts.isEmpty else { continue }
       var named = counts.flatMap { $0.options }.map { view.valuesByLabel[$0.label] ?? $0.label }
       // The count of several indexes is that of its counter's entries.

@@ -47,6 +47,10 @@ struct TallyRow {
     }
   }
 
+  static func hasRows(_ tally: VoteTally, in view: ClusterView) -> Bool {
+    tally.countsReports ? !reports(of: tally, in: view) { $0 }.isEmpty : !tally.options.isEmpty
+  }
+
   private static func row(
     of option: VoteTally.Option, in tally: VoteTally, half: VoteTally.Threshold?, _ view: ClusterView, name: (String) -> String
   ) -> TallyRow {

@@ -4,24 +4,29 @@ import TerminalUI
 
 /// The words above a fan.
 struct FanLabel {
-  private(set) var kind: String
-  /// Longest first. Never empty, but a form may be.
-  private(set) var subjects: [String]
-  /// The ways to name the messages that travel beside the fan's, longest first.
-  private var riders: [String] = []
+  struct Form {
+    let lines: [String]
+    /// Whether it stands for the messages that travel beside the fan's, if there are any.
+    let namesRiders: Bool
+    let width: Int
+
+    init(_ lines: [String], namesRiders: Bool) {
+      self.lines = lines
+      self.namesRiders = namesRiders
+      width = lines.reduce(0) { max($0, $1.columns) }
+    }
+  }
+
+  /// Longest first. Never empty.
+  private var forms: [Form] = []
   /// The kind that rivals share if they have no room for a label each, and what then stands for this fan.
   private(set) var rivalsKind: String = ""
   private(set) var rivalsName: String = ""
-  private let hasTwoLines: Bool
-  /// Whether the kind alone would be taken for another message.
-  private let needsSubject: Bool
 
   init(_ fan: Fan, isRepeated: Bool, _ style: WaveStyle) {
     let content = fan.first.content
-    hasTwoLines = style.hasTwoLabelLines
-    needsSubject = content.purpose == .election || content.purpose == .other
-    kind = fan.label.kind
-    subjects = content.isForeign ? [fan.label.subject] : Self.subjects(of: fan, style)
+    var kind = fan.label.kind
+    var subjects = content.isForeign ? [fan.label.subject] : Self.subjects(of: fan, style)
     if let name = style.nameOfKind, !content.isForeign {
       kind = name(content.kind) + (content.isCopy ? " copy" : "")
       if content.isRefusal && content.answer.isEmpty { subjects = ["refused"] }
@@ -42,9 +47,22 @@ struct FanLabel {
     subjects = subjects.map(style.word)
     rivalsKind = kind == "request" ? "elect" : kind
     rivalsName = fan.isElection ? style.word(style.nameOfNode(fan.first.from) + "?") : subjects[subjects.count - 1]
-    if let first = fan.riders.first { riders = first.content.kind == .fastVote ? [" +vote", "+vote"] : [" +commit", "+commit"] }
+
+    func addForm(_ subject: String, namesRiders: Bool) {
+      let lines = style.hasTwoLabelLines ? [kind, subject] : [kind + " " + subject]
+      forms.append(Form(subject.isEmpty ? [kind] : lines, namesRiders: namesRiders))
+    }
+    if let rider = fan.riders.first {
+      let name = rider.content.kind == .fastVote ? "+vote" : "+commit"
+      for gap in [" ", ""] { addForm(subjects[0] + gap + name, namesRiders: true) }
+    }
+    for subject in subjects { addForm(subject, namesRiders: fan.riders.isEmpty) }
+    // The kind alone would be taken for another message.
+    let needsSubject = content.purpose == .election || content.purpose == .other
+    if !style.hasTwoLabelLines && !needsSubject { addForm("", namesRiders: fan.riders.isEmpty) }
   }
 
+  /// Longest first. Never empty, but a subject may be.
   private static func subjects(of fan: Fan, _ style: WaveStyle) -> [String] {
     let content = fan.first.content
     if content.kind == .fastVote && fan.isBookkeeping { return ["again"] }
@@ -64,26 +82,11 @@ struct FanLabel {
     return value.map { ["\(style.values[$0]) \(tick)"] } ?? ["commit \(index)", "\(tick) at \(index)", "\(tick) \(index)"]
   }
 
-  /// Longest first.
-  private var forms: [(lines: [String], namesRiders: Bool)] {
-    var endings = riders.map { (text: subjects[0] + $0, namesRiders: true) } + subjects.map { (text: $0, namesRiders: riders.isEmpty) }
-    if !hasTwoLines && !needsSubject { endings.append(("", riders.isEmpty)) }
-    return endings.map { text, namesRiders in
-      if text.isEmpty { return ([kind], namesRiders) }
-      return (hasTwoLines ? [kind, text] : [kind + " " + text], namesRiders)
-    }
-  }
+  var widthMin: Int { forms[forms.count - 1].width }
+  var widthNamingRiders: Int { forms.filter { $0.namesRiders }.map { $0.width }.min() ?? widthWanted }
+  var widthWanted: Int { forms[0].width }
 
-  var widthMin: Int { Self.width(of: forms[forms.count - 1].lines) }
-  var widthNamingRiders: Int { forms.filter { $0.namesRiders }.map { Self.width(of: $0.lines) }.min() ?? widthWanted }
-  var widthWanted: Int { Self.width(of: forms[0].lines) }
-
-  func form(in width: Int) -> (lines: [String], namesRiders: Bool) {
-    let forms = forms
-    return forms.first { Self.width(of: $0.lines) <= width } ?? forms[forms.count - 1]
-  }
-
-  private static func width(of lines: [String]) -> Int { lines.reduce(0) { max($0, $1.columns) } }
+  func form(in width: Int) -> Form { forms.first { $0.width <= width } ?? forms[forms.count - 1] }
 }
 
 extension Fan {

@@ -23,6 +23,8 @@ struct FanShape {
   private(set) var receivers: [End] = []
   /// The width that the label needs for the messages in flight that have no wires of their own. 0 if there are none.
   let ridersWidth: Int
+  private(set) var answerWidth: Int = 0
+  private(set) var fateWidth: Int = 1
   /// The width that the deeds need.
   private var deedsWidth: Int = 0
   /// The width that a refusal's reason needs to the right of the trunk.
@@ -36,8 +38,12 @@ struct FanShape {
     let firstRole = fan.first.content.role
     role = fan.ownMessages.allSatisfy { $0.content.role == firstRole } ? firstRole : .message
     let sent = (fan.isReply ? fan.wires : [fan.wires[0]]).map { $0.message }
-    for message in sent where !senders.contains(where: { $0.node == message.from }) {
-      senders.append(sender(of: message, count: sent.count { $0.from == message.from }, style))
+    let senderIDs = sent.map { $0.from }
+    let isAnswerInLabel = fan.isReply && !fan.isBookkeeping && fan.hasOneAnswer
+    for (position, message) in sent.enumerated() where senderIDs.firstIndex(of: message.from) == position {
+      let end = sender(of: message, count: senderIDs.count { $0 == message.from }, isAnswerInLabel: isAnswerInLabel, style)
+      senders.append(end)
+      answerWidth = max(answerWidth, end.text.columns)
     }
     for wires in fan.isReply ? [fan.wires] : fan.wires.map({ [$0] }) {
       let message = Self.furthest(of: wires)
@@ -47,10 +53,12 @@ struct FanShape {
       if cameSecond || isExpectedLoss { end.text = end.text.restyled { _ in Style(.dim) } }
       end.deeds = deeds(on: wires, style)
       receivers.append(end)
+      fateWidth = max(fateWidth, end.text.columns)
+      guard let deed = end.deeds.last else { continue }
       // A reason or a change of leader is worth its width. Among numbered delays, a commit can do with a check mark.
       let kinds: [BoardNote.Kind] = [.violation, .election, .stepDown, .refusal] + (style.hasTitles ? [] : [.commit, .answer])
       let isNews = wires.flatMap { $0.notes }.contains { kinds.contains($0.kind) }
-      guard isNews, let deed = end.deeds.last else { continue }
+      guard isNews else { continue }
       let hasSpareLine = style.nodesWithSpareLine.contains(message.to)
       let isRefused = !fan.isReply && wires[0].notes.contains { $0.kind == .refusal }
       if isRefused && hasSpareLine { reasonWidth = max(reasonWidth, deed.columns) }
@@ -70,8 +78,6 @@ struct FanShape {
   /// After one space, the next label would read as the same.
   private static let labelGap: Int = 2
 
-  var answerWidth: Int { senders.reduce(0) { max($0, $1.text.columns) } }
-  var fateWidth: Int { receivers.reduce(1) { max($0, $1.text.columns) } }
   var wiresWidth: Int { answerWidth + Self.bareWidth + fateWidth - 1 }
 
   /// Each width includes the gap to the next fan.
@@ -82,13 +88,13 @@ struct FanShape {
   /// Rivals share the name of their kind.
   var widthMinAmongRivals: Int { max(wiresWidth, label.rivalsName.columns + 1, ridersWidth) + (fan.isElection ? 1 : 0) }
 
-  private func sender(of message: MessageView, count: Int, _ style: WaveStyle) -> End {
+  private func sender(of message: MessageView, count: Int, isAnswerInLabel: Bool, _ style: WaveStyle) -> End {
     let content = message.content
     var text = content.answer
     if content.hasEntries && fan.isReply && !content.isForeign {
       let name = style.values.name(of: content)
       text = content.kind == .voteResponse ? "yes (\(name))" : name
-      if content.kind == .fastVote && fan.hasOneAnswer && !fan.isBookkeeping { text = "" }
+      if content.kind == .fastVote && isAnswerInLabel { text = "" }
     }
     if content.kind != fan.first.content.kind { text = "ack" }
     if count > 1 { text += (text.isEmpty ? "" : " ") + "×\(count)" }
@@ -113,6 +119,7 @@ struct FanShape {
   private func deeds(on wires: [Fan.Wire], _ style: WaveStyle) -> [StyledText] {
     // The entries and the replies tell which rival came first.
     let notes = wires.flatMap { $0.notes }.filter { $0.kind != .earlierRival }
+    if notes.isEmpty { return [] }
     var parts: [StyledText] = []
     // A change of leader, a commit or a refusal is the news, whatever else the node did.
     let ordered = notes.filter { [.violation, .election, .stepDown, .commit, .refusal].contains($0.kind) } + notes

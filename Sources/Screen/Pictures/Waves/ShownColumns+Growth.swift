@@ -3,8 +3,8 @@ import Raft
 import TerminalUI
 
 extension ShownColumns {
-  init(_ layout: WaveLayout, in area: Rect, event: Int) {
-    self.init(places: layout.slots.map { Place(column: $0.shape?.column, width: $0.width) }, area: area, event: event)
+  init(_ slots: [WaveLayout.Slot], in area: Rect, event: Int) {
+    self.init(places: slots.map { Place(column: $0.shape?.column, width: $0.width) }, area: area, event: event)
   }
 
   func slots(of story: WaveStory, _ style: WaveStyle) -> [WaveLayout.Slot] {

@@ -15,7 +15,7 @@ struct Traffic {
     notes = waves.flatMap { $0.notes }
     for (number, wave) in waves.enumerated() {
       for fan in wave.fans {
-        if let whole = fans.lastIndex(where: { Self.isRest(fan, of: $0) }) {
+        if let whole = position(ofWholeOf: fan) {
           fans[whole].wires += fan.wires
           fans[whole].riders += fan.riders
           if fan.isReply { move(whole, toWave: number) }
@@ -34,8 +34,20 @@ struct Traffic {
     waveNumbers.append(number)
   }
 
+  private func position(ofWholeOf fan: Fan) -> Int? {
+    if fan.isReply && !fan.has(.inFlight) { return nil }
+    // The first tests copy no fan, and rule out nearly all of them.
+    let first = fan.first
+    let isReply = fan.isReply
+    return fans.indices.last { position in
+      guard fans[position].kind == fan.kind else { return false }
+      let isNear = isReply ? fans[position].wires[0].message.to == first.to : fans[position].wires[0].message.sentIn == first.sentIn
+      return isNear && Self.isRest(fan, of: fans[position])
+    }
+  }
+
   private static func isRest(_ fan: Fan, of whole: Fan) -> Bool {
-    guard fan.kind == whole.kind, fan.isBookkeeping == whole.isBookkeeping || !fan.isReply, fan.belongs(with: whole) else { return false }
+    guard fan.isBookkeeping == whole.isBookkeeping || !fan.isReply, fan.belongs(with: whole) else { return false }
     // The label would claim a second append on every wire.
     if fan.kind == .append && fan.riders.isEmpty != whole.riders.isEmpty { return false }
     return !fan.contains { message in whole.contains { $0.link == message.link } }

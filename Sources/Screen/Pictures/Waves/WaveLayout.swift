@@ -16,6 +16,8 @@ struct WaveLayout {
 
   private let shapes: [ColumnShape]
   private let pastCount: Int
+  /// What puts each present column in its place from left to right.
+  private let orders: [(Int, Int, Int)]
   private let keepsBeginning: Bool
   private let putsLiveFirst: Bool
   /// The last column needs no gap.
@@ -44,6 +46,7 @@ struct WaveLayout {
     putsLiveFirst = story.look.putsLiveMessagesFirst
     self.shapes = shapes
     pastCount = past.count
+    orders = present.map { ($0.isInFlight ? 1 : 0, $0.delay == nil ? 1 : 0, $0.start) }
     slots = slots(of: chosen)
     widen()
     var next = x
@@ -99,7 +102,7 @@ struct WaveLayout {
   /// The columns at their least widths, with the delay that is under way before anything else in flight.
   private func slots(of positions: [Int]) -> [Slot] {
     let past = positions.filter { $0 < pastCount }.sorted()
-    let present = positions.filter { $0 >= pastCount }.sorted { order(of: $0) < order(of: $1) }
+    let present = positions.filter { $0 >= pastCount }.sorted { orders[$0 - pastCount] < orders[$1 - pastCount] }
     let delayWidth = positions.reduce(0) { shapes[$1].column.delay == nil ? $0 : max($0, shapes[$1].widthMin) }
     var slots: [Slot] = []
     var previous: Int?
@@ -110,11 +113,6 @@ struct WaveLayout {
       previous = position
     }
     return slots
-  }
-
-  private func order(of position: Int) -> (Int, Int, Int) {
-    let column = shapes[position].column
-    return (column.isInFlight ? 1 : 0, column.delay == nil ? 1 : 0, column.start)
   }
 
   private func isElided(between earlier: Int, and later: Int) -> Bool {

@@ -76,12 +76,13 @@ package struct BranchTree: Hashable, Sendable {
   package private(set) var rows: [Row] = []
 
   package init(_ branches: [Branch]) {
-    for branch in branches where branch.parent == nil { add(branch, [], branches) }
+    let children = Dictionary(grouping: branches) { $0.parent }
+    for branch in children[nil] ?? [] { add(branch, [], children) }
   }
 
-  private mutating func add(_ branch: Branch, _ follows: [Bool], _ branches: [Branch]) {
+  private mutating func add(_ branch: Branch, _ follows: [Bool], _ childrenByParent: [Branch.ID?: [Branch]]) {
     rows.append(Row(branch: branch, follows: follows))
-    let children = branches.filter { $0.parent == branch.id }.sorted { ($0.forkEvent, $0.id) < ($1.forkEvent, $1.id) }
-    for (position, child) in children.enumerated() { add(child, follows + [position < children.count - 1], branches) }
+    let children = childrenByParent[branch.id, default: []].sorted { ($0.forkEvent, $0.id) < ($1.forkEvent, $1.id) }
+    for (position, child) in children.enumerated() { add(child, follows + [position < children.count - 1], childrenByParent) }
   }
 }

@@ -47,11 +47,10 @@ struct JournalWriter: Sendable {
   }
 
   mutating func writeOut(_ input: Input, _ network: Network) {
-    let (code, bytes) = Verbs.find { _, verb in
-      var record = InputRecord(network: network)
-      return verb.encode(input, &record) ? (verb.codes[record.codePosition], record.writer.bytes) : nil
-    }
-    self.bytes += [code] + bytes
+    let verb = Verbs.producing(input).recording
+    var record = InputRecord(network: network)
+    verb.encode(input, &record)
+    bytes += [verb.codes[record.codePosition]] + record.writer.bytes
   }
 }
 

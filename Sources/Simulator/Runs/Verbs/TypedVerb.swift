@@ -68,9 +68,8 @@ extension TypedVerb {
       codes: codes, isSpontaneous: isSpontaneous, produces: { held($0) != nil },
       meaning: { input, run in held(input).map { meaning(parameters.words(for: $0, stableIn: run)) } },
       encode: { input, record in
-        guard let resolved: Parameters.Resolved = held(input) else { return false }
+        guard let resolved: Parameters.Resolved = held(input) else { preconditionFailure("the input belongs to another verb") }
         parameters.encode(resolved, to: &record)
-        return true
       },
       decode: { parameters.decode(&$0).map(input) })
     @Sendable func parse(_ reader: inout TokenReader) throws(CommandSyntaxError) -> Command.Meaning {

@@ -30,8 +30,8 @@ package struct Verb: Sendable {
     /// Returns the meaning of the command that produces an input, or nil if the input belongs to another verb. Pass the run as it was
     /// before the input to get a command that stays valid when earlier events are edited.
     let meaning: @Sendable (Input, Run?) -> Command.Meaning?
-    /// Encodes an input's arguments. Returns false if the input belongs to another verb.
-    let encode: @Sendable (Input, inout InputRecord) -> Bool
+    /// Encodes the arguments of an input that this verb produces.
+    let encode: @Sendable (Input, inout InputRecord) -> Void
     /// Decodes an input of this verb. Returns nil if the bytes are malformed.
     let decode: @Sendable (inout InputReader) -> Input?
   }

@@ -31,19 +31,10 @@ package enum Verbs {
   /// Looks up a verb by its opcode in an encoded journal.
   static func coded(_ code: UInt8) -> Verb.Recording? { byCode[code] }
 
-  /// The verb that produces an input.
+  /// The verb that produces an input. A test checks that every input has one.
   static func producing(_ input: Input) -> (verb: Verb, recording: Verb.Recording) {
     guard let position = producers.firstIndex(where: { $0(input) }) else { preconditionFailure("no verb produces the input") }
     return recorded[position]
-  }
-
-  /// Calls `result` with each verb that produces inputs, and returns the first non-nil value. Traps if every call returns nil. A test
-  /// checks that every input has a verb, so this should not happen.
-  static func find<Result>(_ result: (Verb, Verb.Recording) -> Result?) -> Result {
-    for position in recorded.indices {
-      if let found = result(recorded[position].verb, recorded[position].recording) { return found }
-    }
-    preconditionFailure("no verb produces the input")
   }
 }
 

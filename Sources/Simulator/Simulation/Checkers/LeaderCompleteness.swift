@@ -48,8 +48,8 @@ struct LeaderCompleteness: Checker {
     } else {
       committed[entry.index] = Committed(entry: entry, term: term)
     }
-    guard let latest, latest.term > term else { return nil }
-    return difference(at: entry.index, in: latest)
+    guard let latest, latest.term > term, let record = committed[entry.index] else { return nil }
+    return difference(from: record, in: latest)
   }
 
   private mutating func missing(in election: Election) -> String? {
@@ -57,7 +57,7 @@ struct LeaderCompleteness: Checker {
     let start = election.firstIndex + LogIndex(verifiedCount)
     for index in stride(from: start, through: indexLast, by: 1) {
       guard let record = committed[index], record.term < election.term else { continue }
-      if let wrong = difference(at: index, in: election) { return wrong }
+      if let wrong = difference(from: record, in: election) { return wrong }
       if index == election.firstIndex + LogIndex(verifiedCount) { verifiedCount += 1 }
     }
     var prefix = election.log
@@ -66,8 +66,9 @@ struct LeaderCompleteness: Checker {
     return nil
   }
 
-  private func difference(at index: LogIndex, in election: Election) -> String? {
-    guard let record = committed[index], index >= election.firstIndex else { return nil }
+  private func difference(from record: Committed, in election: Election) -> String? {
+    let index = record.entry.index
+    guard index >= election.firstIndex else { return nil }
     let position = Int(index - election.firstIndex)
     if position < election.log.count && election.log[position].hasSameValue(as: record.entry) { return nil }
     let who = "\(nodeName(election.leader)), elected in term \(election.term), lacks a committed entry"

@@ -54,7 +54,8 @@ extension RequestHistory {
       let isFaulty = !cluster.violations.isEmpty || !cluster.diskFaults.isEmpty
       if isFaulty, let match = sender.replica.tracker.progress[follower]?.match, match >= previous.index { return }
     }
-    let receiver = item.message.to
+    let message = item.message
+    let receiver = message.to
     let beginsNextDelay = !record.sent.isEmpty
     for place in followedPlaces {
       let index = open[place].index
@@ -63,7 +64,7 @@ extension RequestHistory {
         open[place].movedIn = record.number
       }
       let hasMoved = open[place].movedIn == record.number
-      guard hasMoved || open[place].waits(for: item.message, in: cluster) else { continue }
+      guard hasMoved || open[place].waits(for: message, in: cluster) else { continue }
       let number = chains.delay(of: item.originalNumber, for: open[place].delays)
       guard number > open[place].delays.path.count else { continue }
       if canFinish(place, within: beginsNextDelay ? number - 1 : number, in: cluster) { continue }
@@ -95,15 +96,15 @@ extension RequestHistory {
 
   /// Whether a message in flight may still commit or answer the request within so many delays.
   private func canFinish(_ place: Int, within count: Int, in cluster: Cluster) -> Bool {
-    let messages = cluster.network.messages
+    let request = open[place]
     let canCountVotes = cluster.canCountVotes
-    for position in messages.indices {
-      let isFast = messages[position].message.kind == .fastProposal || messages[position].message.kind == .fastVote
+    for item in cluster.network.messages {
+      let kind = item.message.kind
+      let isFast = kind == .fastProposal || kind == .fastVote
       if isFast && !canCountVotes { continue }
-      let rest = messages[position].message.kind.delaysToFollow(isCommitted: open[place].isCommitted)
-      guard rest < count, cluster.network.status(of: messages[position]) == .inFlight else { continue }
-      guard open[place].waits(for: messages[position].message, in: cluster) else { continue }
-      if chains.delay(of: messages[position].originalNumber, for: open[place].delays) + rest <= count { return true }
+      let rest = kind.delaysToFollow(isCommitted: request.isCommitted)
+      guard rest < count, request.waits(for: item.message, in: cluster), cluster.network.status(of: item) == .inFlight else { continue }
+      if chains.delay(of: item.originalNumber, for: request.delays) + rest <= count { return true }
     }
     return false
   }

@@ -59,11 +59,19 @@ package struct CountForecast: Sendable {
       if case .deliver(let number) = input { followsOldMessage = number <= cluster.network.sentCount }
       if case .tick = input { followsOldMessage = false }
       let record = future.playEvent()
-      for position in forecasts.indices where findsLateSupporters || !forecasts[position].isOver {
-        forecasts[position].note(record, in: future.state, isInFlight: followsOldMessage)
-      }
+      note(record, in: future.state, to: &forecasts, includingEnded: findsLateSupporters, isInFlight: followsOldMessage)
     }
     return forecasts
+  }
+
+  /// Not inlined, because the compiler would then copy the cluster for every forecast.
+  @inline(never)
+  private static func note(
+    _ record: EventRecord, in state: Cluster, to forecasts: inout [CountForecast], includingEnded: Bool, isInFlight: Bool
+  ) {
+    for position in forecasts.indices where includingEnded || !forecasts[position].isOver {
+      forecasts[position].note(record, in: state, isInFlight: isInFlight)
+    }
   }
 
   private mutating func note(_ record: EventRecord, in state: Cluster, isInFlight: Bool) {

@@ -86,13 +86,19 @@ enum Quorum: Hashable, Sendable {
           needed: replica.decisionQuorum(voters: voters.count), isPreVote: replica.role == .preCandidate)
       }
     }
+    return Self.counts(of: cluster.tally(at: index, of: receiver)?.candidates ?? [], at: index, by: replica, in: cluster)
+  }
+
+  /// One count for each value that the leader can still commit at an index, or an empty one if there is none.
+  static func counts(of candidates: [FastTally.Candidate], at index: LogIndex, by replica: Replica, in cluster: Cluster) -> [Count] {
+    let quorum = Quorum.fastVotes(index: index)
     let voters: [NodeID] = replica.tracker.config.voters.incoming.voters.ids
-    let none = Count(quorum: self, half: .all, voters: voters, counted: [], needed: replica.fastCommitQuorum(voters: voters.count))
+    let none = Count(quorum: quorum, half: .all, voters: voters, counted: [], needed: replica.fastCommitQuorum(voters: voters.count))
     let chosen: Entry? = replica.log.entry(at: index)
-    let counts: [Count] = (cluster.tally(at: index, of: receiver)?.candidates ?? []).compactMap { candidate in
+    let counts: [Count] = candidates.compactMap { candidate in
       guard chosen == nil || chosen?.content == candidate.content else { return nil }
       return Count(
-        quorum: self, half: .all, voters: voters, counted: candidate.voters, needed: none.needed,
+        quorum: quorum, half: .all, voters: voters, counted: candidate.voters, needed: none.needed,
         value: Explainer(cluster).value(of: candidate.entry))
     }
     return counts.isEmpty ? [none] : counts

@@ -65,9 +65,14 @@ extension Cluster {
 
   /// Whether so many nodes have voted for different values that none can reach a fast quorum. The leader counts as a possible vote for
   /// every value, because it votes for whichever one it chooses.
-  package func isFastVoteSplit(at index: LogIndex, of leader: NodeID) -> Bool {
-    let voted: [NodeID] = tally(at: index, of: leader)?.candidates.flatMap { $0.voters } ?? []
-    return Quorum.fastVotes(index: index).counts(at: leader, in: self).allSatisfy { count in
+  func isFastVoteSplit(at index: LogIndex, of leader: NodeID) -> Bool {
+    isFastVoteSplit(among: tally(at: index, of: leader)?.candidates ?? [], at: index, of: leader)
+  }
+
+  package func isFastVoteSplit(among candidates: [FastTally.Candidate], at index: LogIndex, of leader: NodeID) -> Bool {
+    guard let replica = replica(of: leader) else { return true }
+    let voted: [NodeID] = candidates.flatMap { $0.voters }
+    return Quorum.counts(of: candidates, at: index, by: replica, in: self).allSatisfy { count in
       count.voters.count { $0 == leader || count.counted.contains($0) || !voted.contains($0) } < count.needed
     }
   }

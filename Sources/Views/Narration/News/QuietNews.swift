@@ -9,8 +9,9 @@ import Simulation
 struct QuietNews {
   let step: StepFacts
 
-  var item: NewsItem {
-    if raisesCommitIndex || raisesDirectTally { return NewsItem(.quiet, event: step.run.cursor, .neutral, activity.asSentence + ".") }
+  func item(of outerRecords: [EventRecord]) -> NewsItem {
+    let makesProgress = Self.raisesCommitIndex(outerRecords) || raisesDirectTally
+    if makesProgress { return NewsItem(.quiet, event: step.run.cursor, .neutral, activity.asSentence + ".") }
     var item = NewsItem(.quiet, event: step.run.cursor, .neutral, "Nothing new", cause: activity)
     // Someone who steps through single events wants to know why this one did nothing.
     if step.records.count == 1 && !step.records[0].isRoutine {
@@ -26,8 +27,8 @@ struct QuietNews {
   }
 
   /// A commit index can rise over entries whose commit is no news.
-  private var raisesCommitIndex: Bool {
-    for record in step.outerRecords {
+  private static func raisesCommitIndex(_ records: [EventRecord]) -> Bool {
+    for record in records {
       for case .decision(_, .frontiersLearned) in record.facts { return true }
       for case .decision(_, .committedClassic) in record.facts { return true }
     }

@@ -9,11 +9,13 @@ extension Run {
     if let summary = loadNews(since: max(start, 0)) { return summary }
     let step = StepFacts(self, since: max(start, 0))
     let moments = step.moments
-    var items =
+    let items =
       StepEnding(step, moments: moments).moments + ProgressNews(step: step, moments: moments).items
       + TrafficNews(step: step, moments: moments).items
-    if items.isEmpty { items = StateNews(step: step).items }
-    return News(items.isEmpty ? [QuietNews(step: step).item] : items)
+    guard items.isEmpty else { return News(items) }
+    let records = step.outerRecords
+    let changes = StateNews(step: step, records: records).items
+    return News(changes.isEmpty ? [QuietNews(step: step).item(of: records)] : changes)
   }
 
   /// The event of the latest request, fault or command up to the cursor.

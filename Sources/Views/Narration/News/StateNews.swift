@@ -13,9 +13,10 @@ struct StateNews {
   }
 
   let step: StepFacts
+  /// The step's outer records.
+  let records: [EventRecord]
 
   var items: [NewsItem] {
-    let records = step.outerRecords
     if records.allSatisfy({ $0.isRoutine && $0.touched.isEmpty }) { return [] }
     let changes = roleChanges(in: records) + logChanges(in: records)
     return Group.groups(of: changes) { $0.change == $1.change }.map { group in

@@ -45,7 +45,8 @@ struct BranchesOverlay: ChoiceList {
 
   private static func stem(_ follows: [Bool], _ glyphs: GlyphSet) -> String {
     guard let own = follows.last else { return "" }
-    let above = follows.dropLast().map { $0 ? "\(glyphs.branchThrough) " : "  " }.joined()
+    let through = "\(glyphs.branchThrough) "
+    let above = follows.dropLast().reduce(into: "") { $0 += $1 ? through : "  " }
     return above + (own ? glyphs.branchTee : glyphs.branch) + glyphs.timelineLine + " "
   }
 }
