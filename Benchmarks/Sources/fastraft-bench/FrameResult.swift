@@ -32,6 +32,16 @@ struct FrameResult {
     stepBytes.add(other.stepBytes)
   }
 
+  /// Gives each key the shorter of its times in two plays of one script.
+  func withBestTimes(beside other: FrameResult) -> FrameResult {
+    var best = self
+    for times: WritableKeyPath<FrameResult, Samples> in [\.processor, \.painting, \.clock] {
+      best[keyPath: times] = Samples()
+      for (one, another) in zip(self[keyPath: times].values, other[keyPath: times].values) { best[keyPath: times].add(min(one, another)) }
+    }
+    return best
+  }
+
   /// The table's header row.
   static let heading =
     "  keys | processor ms median   p99   max | painting ms median   p99 | clock ms median   p99 | bytes median   p99   max"

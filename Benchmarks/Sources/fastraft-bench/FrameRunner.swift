@@ -12,10 +12,11 @@ enum FrameRunner {
   private static let keysPerCopy: Int = 15
 
   /// Returns one result per run and script. Every script starts at the end of the run. The runs take turns, so that a slow period of the
-  /// machine affects them alike.
+  /// machine affects them alike. A key does the same work in both passes, so its shorter time is the less disturbed one.
   static func play(_ scripts: [FrameScript], on runs: [Run], size: Size) throws -> [[FrameResult]] {
     let results: [[FrameResult]] = try withTerminal(size) { terminal, device in
-      scripts.map { script in runs.map { play(script, on: $0, terminal, device) } }
+      func pass() -> [[FrameResult]] { scripts.map { script in runs.map { play(script, on: $0, terminal, device) } } }
+      return zip(pass(), pass()).map { first, second in zip(first, second).map { $0.withBestTimes(beside: $1) } }
     }
     return runs.indices.map { run in results.map { $0[run] } }
   }

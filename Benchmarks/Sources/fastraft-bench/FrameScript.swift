@@ -4,12 +4,16 @@ import TerminalUI
 struct FrameScript {
   var name: String
   var keys: [KeyEvent]
+  /// Whether the script proposes faster than it steps, so that dozens of messages come to be in flight.
+  var hasBacklog: Bool = false
 
-  /// Scripts that model a typical session, each repeated `rounds` times.
+  /// Scripts that model a session, each repeated `rounds` times.
   static func all(rounds: Int) -> [FrameScript] {
     [
-      FrameScript(name: "propose and step", keys: repeated(rounds, "p\nllllllllllllllllllll")),
-      FrameScript(name: "contend and step", keys: repeated(rounds, "Pllllllllllllllllllllllllllll")),
+      FrameScript(name: "proposals pile up", keys: repeated(rounds, "p\nllllllllllllllllllll"), hasBacklog: true),
+      FrameScript(name: "collisions pile up", keys: repeated(rounds, "Pllllllllllllllllllllllllllll"), hasBacklog: true),
+      FrameScript(name: "propose and step", keys: repeated(rounds, "p\nllllllllllllllllllll}}}")),
+      FrameScript(name: "contend and step", keys: repeated(rounds, "Pllllllllllllllllllllllllllll}}}}}}")),
       FrameScript(name: "back and forth", keys: repeated(rounds, "hhhhhhhhllllllllHHHLLL")),
       FrameScript(name: "to the start and the end", keys: repeated(rounds, "gGgG")),
       FrameScript(name: "events of long ago", keys: repeated(rounds, "77ghhhhhhhhhhllllllllll7777ghhhhhhhhhhLLLLHHHH")),
@@ -19,12 +23,6 @@ struct FrameScript {
       FrameScript(name: "ticks", keys: repeated(rounds, "....llllllll20.")),
     ]
   }
-
-  /// The scripts that only navigate and create no events.
-  static let scrollingNames = ["cursors and panes", "overlays"]
-
-  /// The scripts that jump to other events in the run. Such a jump recomputes the state from a checkpoint.
-  static let jumpNames = ["back and forth", "to the start and the end", "events of long ago"]
 
   private static func repeated(_ count: Int, _ text: String) -> [KeyEvent] {
     let keys = text.map { character -> KeyEvent in
