@@ -37,7 +37,7 @@ import Testing
 
   @Test("The built-in lessons pass, and a false claim fails with its file, its line and status 1", .fullRunOnly) func lessons() throws {
     let all = try fastraft("lesson", "--check")
-    #expect(all.status == 0 && all.output.split(separator: "\n").count == 47)
+    #expect(all.status == 0 && all.output.split(separator: "\n").count == 48)
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("lesson-\(UUID().uuidString).lesson")
     let text = "# T\nteaches x\ncluster nodes=3\npage P\ncampaign 1\nsettle\n| {S2|leader} leads.\n"
     try Data(text.utf8).write(to: file)

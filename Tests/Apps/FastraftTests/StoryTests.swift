@@ -19,7 +19,8 @@ struct StoryTests {
     try terminal.wait(for: "propose at S2")
     try terminal.press("Enter")
     try terminal.wait(for: ":propose 2 x")
-    try screen.wait(for: #"\(x\)"#, inRowOf: "S2")
+    // A self-approved entry has brackets or, as a tile, an outline.
+    try screen.wait(for: #"\(x\)|│x│"#, inRowOf: "S2")
     try screen.step(until: "a fast commit at the leader") { try screen.row("S1").contains("xt1✓") }
 
     // The leader crashes while it is the only node that knows about the commit. The value must survive.

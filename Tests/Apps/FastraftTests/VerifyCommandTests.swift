@@ -11,7 +11,7 @@ import Testing
     #expect(result.status == 1)
     #expect(lines.first?.hasPrefix("FAILED   outputs match etcd/raft's") == true, "\(result.output)")
     #expect(lines.count { $0.hasPrefix("skipped") && $0.contains("/nowhere: no such file") } == 3)
-    #expect(lines.last?.hasPrefix("6 passed, 3 skipped, 1 failed") == true, "\(result.output)")
+    #expect(lines.last?.hasPrefix("8 passed, 3 skipped, 1 failed") == true, "\(result.output)")
   }
 
   @Test("does not pass on a directory without test files") func empty() throws {
