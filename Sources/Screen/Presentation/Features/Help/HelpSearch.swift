@@ -109,7 +109,7 @@ extension HelpSearch {
     (Verbs.synonyms[name, default: []] + [everydayWords[name, default: ""]]).joined(separator: " ")
   }
 
-  private static let failing: String = "crash kill down stop fail dead die fault offline shut server follower"
+  private static let failing: String = "crash kill down stop fail dead die fault offline shut take server follower"
 
   private static let everydayWords: [String: String] = [
     "crash": failing,
