@@ -27,7 +27,11 @@ extension Transition {
         && (preVote || now(id) { $0.term == term && $0.vote == candidate } && (!after.settings.fastPath || hints == reported))
     case .voteRefused(let candidate, let term, _, let reason, let candidateLast, let ownLast):
       return isRequest(candidate, term, candidateLast)
-        && was(id) { comparedPosition(of: $0) == ownLast && refuses($0, reason, term, candidateLast) }
+        && was(id) { voter in
+          // A request from an older term is refused before the logs are compared.
+          let last: EntryPosition = reason == .staleTerm ? voter.log.lastPosition : comparedPosition(of: voter)
+          return last == ownLast && refuses(voter, reason, term, candidateLast)
+        }
     case .pollCounted(let voter, let granted, let preVote, let count):
       let term: Term = max(before.running(id)?.term ?? 0, message?.term ?? 0)
       return (voter == id || message?.from == voter && message?.reject == !granted) && isTally(count, at: id)
@@ -209,7 +213,8 @@ extension Transition {
   /// because the voter has moved to a higher term or a disk fault has occurred.
   private func mayHaveVoted(_ voter: NodeID, for candidate: NodeID, in term: Term) -> Bool {
     guard let state = after.node(voter)?.currentHardState else { return false }
-    return voter == candidate || state.term > term || state.term == term && state.vote == candidate || !after.diskFaults.isEmpty
+    let mayHaveForgotten: Bool = state.term == term && isBroken(.voteForgotten) || !after.diskFaults.isEmpty
+    return voter == candidate || state.term > term || state.term == term && state.vote == candidate || mayHaveForgotten
   }
 
   /// Checks that `count` lists the same voters as the node's configuration, and that it requires a classic quorum. Each half of a joint

@@ -1,8 +1,8 @@
-import Raft
 import Runs
 import Simulation
 
 @testable import Explanations
+@testable import Raft
 
 /// The cluster's states before and after an event, which are used to check claims about the event. The claims are derived from the event
 /// record, so checking them against that record would prove nothing.
@@ -28,6 +28,8 @@ struct Transition {
   func sends(_ id: NodeID, _ test: (Message) -> Bool) -> Bool {
     sent.contains { $0.sender == id && test($0.message) }
       || after.node(id)?.waitingWrites.flatMap { $0.responses }.contains(where: test) == true
+      // A node holds its first fast votes back until its storage has shown that it keeps slots.
+      || after.node(id)?.raft?.raw.slotCheck.heldVotes.contains(where: test) == true
       || after.node(id)?.isAlive == false
   }
 
