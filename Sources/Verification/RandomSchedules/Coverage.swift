@@ -67,7 +67,6 @@ extension Coverage {
       case .compacted: count(.compaction)
       case .handedOver: count(.reproposal)
       case .readAnswered: count(cluster.settings.readMethod == .quorum ? .read : .leaseRead)
-      case .applied(_, _, .duplicate): count(.duplicateRequest)
       default: break
       }
     }

@@ -106,8 +106,6 @@ package enum Sometimes: Int, Hashable, Sendable, CaseIterable {
   case leaseRead
   /// A read waited for the leader's no-op to commit (rule R16).
   case readPostponed
-  /// A client request appeared in the log more than once and was applied only once.
-  case duplicateRequest
 
   /// A short description of the situation, for coverage reports.
   package var name: String {
@@ -160,7 +158,6 @@ package enum Sometimes: Int, Hashable, Sendable, CaseIterable {
     case .read: "reads"
     case .leaseRead: "reads by lease"
     case .readPostponed: "reads that waited for the no-op"
-    case .duplicateRequest: "duplicate requests applied once"
     }
   }
 }
