@@ -5,6 +5,14 @@ import Runs
 import Simulation
 
 extension Cluster {
+  /// The messages of one kind that are neither lost nor blocked.
+  func arrivingMessages(_ kind: MessageKind) -> [Message] {
+    let items = network.messages
+    return items.indices.filter { items[$0].message.kind == kind && network.linkStatus(of: items[$0]) == .inFlight }.map {
+      items[$0].message
+    }
+  }
+
   /// What is wrong with a node's disk, its clock and the links from it, in a few words each.
   func faults(of node: SimulatedNode) -> [String] {
     var faults: [String] = []

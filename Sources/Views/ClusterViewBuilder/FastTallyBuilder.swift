@@ -22,6 +22,8 @@ struct FastTallyBuilder {
   private let history: VoteHistory
   private let leader: Replica
   private let votes: [Message]
+  /// Those of `votes` that no fault keeps from the leader.
+  private let arrivingVotes: [Message]
 
   /// Returns nil unless the node is running.
   init?(at leader: NodeID, cluster: Cluster, values: ValueNames, history: VoteHistory) {
@@ -31,7 +33,9 @@ struct FastTallyBuilder {
     self.values = values
     self.history = history
     self.leader = leader
-    votes = cluster.messagesInFlight(.fastVote).filter { $0.to == leader.id && !$0.reject && $0.term == leader.term }
+    func isVote(_ message: Message) -> Bool { message.to == leader.id && !message.reject && message.term == leader.term }
+    votes = cluster.messagesInFlight(.fastVote).filter(isVote)
+    arrivingVotes = cluster.arrivingMessages(.fastVote).filter(isVote)
     let counted: [FastTally] = raft.fastStatus.tallies
     let announced: Set<LogIndex> = Set((votes.flatMap { $0.entries } + leader.freshSlotEntries).map { $0.index })
     let waiting: [FastTally] = announced.subtracting(counted.map { $0.index }).filter { $0 > leader.log.knownCommit }.map {
@@ -147,7 +151,7 @@ struct FastTallyBuilder {
   /// Says why no value can reach a fast quorum any more, if none can.
   private func addObstacle(to tally: inout VoteTally, _ record: FastTally, isSplit: Bool) {
     let voted = record.candidates.flatMap { $0.voters }
-    let arriving = votes.filter { vote in vote.entries.contains { $0.index == record.index } }.map { $0.from }
+    let arriving = arrivingVotes.filter { vote in vote.entries.contains { $0.index == record.index } }.map { $0.from }
     let absent = leader.tracker.config.voters.incoming.voters.ids.filter { voter in
       let isGone = cluster.running(voter) == nil && !arriving.contains(voter) && cluster.node(voter)?.isUnknown == false
       return !voted.contains(voter) && (isGone || cluster.isUnreachable(voter, from: leader.id))
@@ -186,7 +190,9 @@ struct FastTallyBuilder {
   private func mark(of voter: NodeID, for candidate: Candidate) -> VoteTally.Mark {
     if candidate.counted.contains(voter) { return voter == leader.id ? .own : .counted }
     if cluster.isUnreachable(voter, from: leader.id) { return .unreachable }
-    return candidate.inFlight.contains(voter) ? .inFlight : .missing
+    guard candidate.inFlight.contains(voter) else { return .missing }
+    let canArrive: Bool = arrivingVotes.contains { $0.from == voter && $0.entries.contains { $0.index == candidate.entry.index } }
+    return canArrive ? .inFlight : .missing
   }
 }
 

@@ -18,7 +18,7 @@ struct ReportTallyBuilder {
   var open: [VoteTally] {
     let running: [Election] = cluster.elections.elections.suffix(cluster.nodes.count).filter { $0.isRunning }.map(cluster.includingOwnVote)
     guard !running.isEmpty else { return [] }
-    let responses: [Message] = cluster.messagesInFlight(.voteResponse)
+    let responses: [Message] = cluster.arrivingMessages(.voteResponse)
     return running.flatMap { election -> [VoteTally] in
       let grants: [Message] = responses.filter { $0.to == election.candidate && $0.term == election.term && !$0.reject }
       let own: [Entry] = cluster.node(election.candidate)?.raft.map { Array($0.replica.slots.entries) } ?? []
@@ -30,7 +30,7 @@ struct ReportTallyBuilder {
         }
         for grant in grants where !election.grants.contains(grant.from) {
           guard let entry = grant.entries.first(where: { $0.index == index }) else { continue }
-          reports.append((grant.from, entry.content, cluster.isUnreachable(grant.from, from: grant.to) ? .unreachable : .inFlight))
+          reports.append((grant.from, entry.content, .inFlight))
         }
         return tally(reports, at: index, in: election, entries: own + grants.flatMap { $0.entries })
       }.filter { !$0.options.isEmpty }

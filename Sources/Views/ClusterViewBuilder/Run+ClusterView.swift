@@ -110,9 +110,8 @@ extension Run {
           let reached: [NodeID] = running.filter { !cut.contains(Link(from: leader, to: $0)) && !cut.contains(Link(from: $0, to: leader)) }
           // Each node goes by the membership that it has applied.
           guard let replica = cluster.running(leader)?.replica else { return false }
-          let voters = replica.tracker.config.voters
-          let canLead = voters.contains(leader) || replica.role == .leader
-          return canLead && voters.voteResult { reached.contains($0) } == .won
+          let canLead = replica.tracker.config.voters.contains(leader) || replica.role == .leader
+          return canLead && replica.count { reached.contains($0) }.isReached
         }
       }
     }

@@ -134,8 +134,9 @@ package struct BoardDrawing {
     votes.draw(on: &canvas)
     votes.nameFinishingLine(in: layout.votesPanel.row(0), on: &canvas)
     let leftOut = look.traits.showsAsides ? LeftOut(waves?.leftOut ?? [], tallyCount: votes.leftOutCount).forms : []
-    line.draw(layout.leftOut == nil ? leftOut : [], on: &canvas)
-    if let place = layout.leftOut { canvas.write(firstOf: leftOut.map { " " + $0 }, aligned: .right, in: place) }
+    let ownPlace = layout.leftOut.flatMap { line.competes(with: $0) ? nil : $0 }
+    line.draw(ownPlace == nil ? leftOut : [], on: &canvas)
+    if let place = ownPlace { canvas.write(firstOf: leftOut.map { " " + $0 }, aligned: .right, in: place) }
     if let place = layout.legend(beside: votes) {
       BoardLegend(view, look, contents, logs: logs, waves: waves, glyphs: glyphs).draw(in: place, layout, on: &canvas)
     }

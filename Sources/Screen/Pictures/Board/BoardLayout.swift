@@ -40,6 +40,7 @@ struct BoardLayout {
   private static let leftWidthMin: Int = 56
   /// From this width on, half of the board holds a fourth entry.
   private static let widthForEqualHalves: Int = 134
+  private static let leftOutWidthMin: Int = " not drawn: 2 tallies".count
   private static let nameWidthMax: Int = 12
   /// What a lesson's tables leave to its messages: a request and its replies. Wide logs leave one fan.
   private static let lessonWavesWidth: Int = 24
@@ -139,9 +140,10 @@ struct BoardLayout {
   /// The place for a count of what is not drawn. Nil if the board has no line for it.
   var leftOut: Rect? {
     guard !waves.isEmpty, logs != nil else { return nil }
-    if hasTitleRow { return messagesPanel.row(0).inset(columns: 1, rows: 0).columns(" Messages ".count) }
-    guard rows.header.height == NodeRows.fullHeaderHeight, !rows.hasTiles else { return nil }
-    return logsPanel.row(0).inset(columns: 1, rows: 0).columns("Logs ".count)
+    let besideLogs = logsPanel.row(0).inset(columns: 1, rows: 0).columns("Logs ".count)
+    guard hasTitleRow else { return rows.header.height == NodeRows.fullHeaderHeight && !rows.hasTiles ? besideLogs : nil }
+    let besideMessages = messagesPanel.row(0).inset(columns: 1, rows: 0).columns(" Messages ".count)
+    return besideMessages.width >= Self.leftOutWidthMin ? besideMessages : besideLogs
   }
 
   /// The rows under the line that belongs to the last node.
@@ -158,7 +160,7 @@ struct BoardLayout {
     guard counts.rows.count > area.height, mayGrow, rows.hasLineUnderNodes else { return area }
     let larger = Rect(x: area.x, y: area.y - 1, width: area.width, height: area.height + 1)
     // Without a place in the header, that line has to count what is left out.
-    return leftOut == nil && counts.leftOutCount(afterRows: larger.height) > 0 ? area : larger
+    return leftOut == nil && counts.fitting(larger.height).leftOutCount > 0 ? area : larger
   }
 
   /// The legend moves up if the tallies have grown. On a very low board, it follows them, and is nil if they leave no line.

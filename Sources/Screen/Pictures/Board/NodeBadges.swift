@@ -112,13 +112,12 @@ struct NodeBadges {
       case .lost: StyledText("\(value) lost", .fault)
       }
     guard client.state == .waiting else { return Badge(forms: [StyledText("client: ", .dim) + state, state], isOfClient: true) }
-    let brief = state + StyledText(" waits", .dim)
-    var forms = [StyledText("client waits: ", .dim) + state, brief]
+    var forms = [StyledText("client waits: ", .dim) + state, state + StyledText(" waits", .dim)]
     if !client.earlierLabels.isEmpty {
       let earlier = client.earlierLabels.map { values[$0] + ", " }.joined()
-      forms.insert(StyledText(earlier, .text, .bold) + state + StyledText(" wait", .dim), at: 0)
+      forms = [earlier, "…, ", "…,"].map { StyledText($0, .text, .bold) + state + StyledText(" wait", .dim) }
     }
-    return Badge(forms: forms, inPlaceOfRole: node.role == .follower ? brief : nil, isOfClient: true)
+    return Badge(forms: forms, inPlaceOfRole: node.role == .follower ? forms.last : nil, isOfClient: true)
   }
 
   private func site(of node: NodeView) -> Badge? {

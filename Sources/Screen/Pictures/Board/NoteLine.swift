@@ -18,6 +18,9 @@ struct NoteLine {
 
   var isEmpty: Bool { notes.isEmpty }
 
+  /// Whether a text in `other` could overwrite the notes.
+  func competes(with other: Rect) -> Bool { !isEmpty && !place.intersection(other).isEmpty }
+
   mutating func add(_ texts: [StyledText]) { notes += texts }
 
   /// Comes last, and leaves alone what the line already has, such as a word under the last node.

@@ -42,6 +42,8 @@ struct BoardTallies {
       let open = look.hasText ? nil : tallies.first { $0.outcome == .open && $0.indexes != nil && !$0.countsReports }
       tallies = tallies.filter { Self.belongs($0, with: first) || $0.title == open?.title }
     }
+    let firstTitle = tallies.first?.title
+    tallies = Self.shortening(tallies, to: Self.countMax) { $0.outcome != .open && $0.title != firstTitle }
     for tally in tallies.prefix(Self.countMax) {
       rows += TallyRow.rows(of: tally, in: view) { Self.name(of: $0, in: tally, view, values) }
     }
@@ -67,8 +69,19 @@ struct BoardTallies {
     rows.insert(contentsOf: Self.uncounted(in: view, besides: view.tallies, values), at: firstDecided)
   }
 
-  /// A count that has ended is not missed, because the logs or the nodes show its result.
-  func leftOutCount(afterRows count: Int) -> Int { rows.dropFirst(count).count { !$0.isDecided } + restCount }
+  /// The rows that fit, and the number of open counts that do not. A count that has ended gives way and is not missed, because the logs or
+  /// the nodes show its result. The first is the subject's, and stays.
+  func fitting(_ count: Int) -> (rows: ArraySlice<TallyRow>, leftOutCount: Int) {
+    let kept = Self.shortening(rows, to: count) { $0.isDecided && $0.title != rows[0].title }
+    return (kept.prefix(count), kept.dropFirst(count).count { !$0.isDecided } + restCount)
+  }
+
+  /// Removes spare items, from the end, for as long as there are too many.
+  private static func shortening<Item>(_ all: [Item], to count: Int, isSpare: (Item) -> Bool) -> [Item] {
+    var items = all
+    while items.count > count, let position = items.lastIndex(where: isSpare) { items.remove(at: position) }
+    return items
+  }
 
   /// Leaves out the counts of other entries, except the one with which a marked entry commits.
   private static func tallies(among tallies: [VoteTally], about indexes: [LogIndex]) -> [VoteTally] {

@@ -38,9 +38,9 @@ struct TalliesDrawing {
     self.view = view
     self.area = area
     self.isShaded = isShaded
-    let rows = tallies.rows.prefix(area.height)
+    let (rows, leftOutCount) = tallies.fitting(area.height)
     self.rows = rows
-    leftOutCount = tallies.leftOutCount(afterRows: rows.count)
+    self.leftOutCount = leftOutCount
     labelWidth = (area.width >= Self.roomyWidth ? min(valueLength, Self.labelLengthMax) : BoardValues.lengthMin) + 1
 
     // Half of a large screen has the rows for whole sentences, but not the width.
@@ -53,7 +53,7 @@ struct TalliesDrawing {
     hasGaps = isShaded && !isTall && rows.count * (2 + sentenceHeight) - 1 <= area.height
     pitch = (isTall ? Self.tallHeight : 1) + sentenceHeight + (hasGaps ? 1 : 0)
 
-    let room = area.width - Self.titleWidth - labelWidth - Self.finishingLine.count - (isNarrow ? 0 : Self.sentenceWidth)
+    let room = area.width - Self.titleWidth - labelWidth - Self.finishingLine.count - (hasSentencesBelow ? 0 : Self.sentenceWidth)
     slotMargin = view.nodes.count * (nameWidth + 4) <= room ? 1 : 0
     slotWidth = nameWidth + 1 + 2 * slotMargin
   }

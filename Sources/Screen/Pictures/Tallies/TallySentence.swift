@@ -84,7 +84,8 @@ struct TallySentence {
     case .open: break
     }
     if let winner = tally.options.first(where: { $0.isChosen }), !option.isChosen {
-      return ["\(counter) chose \(name(winner.label)) instead", "not chosen"]
+      let rival = winner.label == option.label ? "the other \(name(winner.label))" : "\(name(winner.label)) instead"
+      return ["\(counter) chose \(rival)", "not chosen"]
     }
     if let term = tally.earlierTerm, let index = tally.awaitedIndex { return forms(ofEntryFrom: term, awaiting: index) }
     if let last = tally.reservations.last {
@@ -98,7 +99,9 @@ struct TallySentence {
     if tally.fastQuorum == nil, let needed, possibleCount < needed, !outlook.isReached { return formsOfStandstill }
     if need.isEmpty { return progress(half == nil ? "" : ", which is enough") }
     guard isEnoughInFlight else { return formsOfWaiting }
-    return outlook.isReachedInFlight ? formsOfApproach : progress(" " + goal)
+    guard outlook.isReachedInFlight else { return progress(" " + goal) }
+    // Only the count says which half a row is.
+    return half == nil ? formsOfApproach : progress(", and enough are in flight")
   }
 
   private var isEnoughInFlight: Bool { count + voters(.inFlight).count >= needed ?? .max }

@@ -25,6 +25,14 @@ extension Fan {
     }
   }
 
+  /// Whether a node sent or received one of the messages after an event.
+  func involves(_ node: NodeID?, after event: Int) -> Bool {
+    contains { message in
+      let wasReceived = message.to == node && message.status == .received && message.lastMove > event
+      return wasReceived || (message.from == node && message.sentIn > event)
+    }
+  }
+
   /// Whether the two are proposals for one index, or belong to the campaigns of two candidates.
   func competes(with other: Fan) -> Bool {
     guard kind == other.kind, first.hub != other.first.hub else { return false }

@@ -154,7 +154,9 @@ struct WaveStory {
     column.rank = .essential
     // Above the next delay, the headline's count would look wrong.
     let tellsCommit = request.commitEvent == request.arrivals.last && subject?.kind == .commit
-    if tellsCommit { column.delay = nil }
+    // With slow disks, a proposer's own vote can still be on its first delay when the others are on their second.
+    let isAheadOfCount = column.fans.contains { fan in fan.contains { $0.shownDelay ?? 0 > request.arrivals.count + 1 } }
+    if tellsCommit || isAheadOfCount { column.delay = nil }
     if !(tellsCommit && look.restsOnSubject) { present.append(column) }
   }
 

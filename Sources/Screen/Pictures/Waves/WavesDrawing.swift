@@ -69,16 +69,18 @@ struct WavesDrawing {
     let start = slots.first?.shape?.column.start ?? .max
     return all.filter { note in
       let isStillDown = all.last { $0.node == note.node } == note && style.downNodes.contains { $0 == note.node }
-      return isStillDown || (start < note.event && !followsOwnRestart(note))
+      return isStillDown || (start < note.event && position(of: note) <= comeback(after: note))
     }
   }
 
-  /// A message that is still in flight can push its sender's crash to the right of the restart, which would read as a second crash.
-  private func followsOwnRestart(_ crash: BoardNote) -> Bool {
-    slots.contains { slot in
-      let restarts = slot.shape?.column.notes.filter { $0.kind == .restart && $0.node == crash.node } ?? []
-      return slot.x < position(of: crash) && restarts.contains { $0.event > crash.event }
+  /// Where the first column starts in which a crashed node is up again. A mark to the right of that would read as a later crash.
+  private func comeback(after crash: BoardNote) -> Int {
+    let first = slots.first { slot in
+      guard let column = slot.shape?.column else { return false }
+      let restarts = column.notes.contains { $0.kind == .restart && $0.node == crash.node && $0.event > crash.event }
+      return restarts || column.fans.contains { $0.involves(crash.node, after: crash.event) }
     }
+    return first?.x ?? span.upperBound
   }
 
   func drawBackground(on canvas: inout PictureCanvas) {
@@ -110,7 +112,7 @@ struct WavesDrawing {
     // From the right, so that a long word leaves the later ones their room.
     for drawing in drawings.reversed() { drawing.drawDeeds(upTo: span.upperBound, spareLines: style.nodesWithSpareLine, on: &canvas) }
     for slot in slots where slot.shape?.column.followsGap == true { drawGap(at: slot.x - 1, on: &canvas) }
-    for note in pastNetworkChanges.reversed() { drawNetworkChange(note, on: &canvas) }
+    drawNetworkChanges(on: &canvas)
     for note in crashes { drawCrash(note, on: &canvas) }
     guard let time else { return }
     for drawing in drawings { canvas.draw(drawing.tokens(areLabels: look.traits.labelsMessages), at: time) }
@@ -199,7 +201,8 @@ struct WavesDrawing {
   /// Says why a lifeline breaks, in the room that the wires leave.
   private func drawCrash(_ note: BoardNote, on canvas: inout PictureCanvas) {
     guard let y = note.node.flatMap(rows.line) else { return }
-    let starts = min(position(of: note), span.upperBound)..<span.upperBound
+    let first = position(of: note)
+    let starts = first..<min(max(comeback(after: note), first) + 1, span.upperBound)
     let vacancies = starts.map { canvas.vacancy(from: Point(x: $0, y: y), upTo: span.upperBound) }
     // One cell would be the gap after an arrowhead or an elision.
     guard let place = vacancies.first(where: { $0.width > 1 }) else { return }
@@ -208,18 +211,31 @@ struct WavesDrawing {
     canvas.write(firstOf: words.map { StyledText($0, .fault) }, in: place)
   }
 
-  /// Draws a line across the lanes, between the columns before the change and those after it.
-  private func drawNetworkChange(_ note: BoardNote, on canvas: inout PictureCanvas) {
-    guard let top = rows.lines.first, let bottom = rows.lines.last else { return }
-    let ended = slots.prefix { $0.shape?.column.end ?? 0 < note.event }
+  /// A split and its healing share one line if no column has ended between them.
+  private func drawNetworkChanges(on canvas: inout PictureCanvas) {
+    let changes = pastNetworkChanges
+    guard let heal = changes.last else { return }
+    let ended = slots.prefix { $0.shape?.column.end ?? 0 < heal.event }
     let afterHealing = ended.last.map { min($0.x + $0.width, span.upperBound) } ?? span.lowerBound
-    let x = (note.kind == .heal ? afterHealing : position(of: note)) - 1
+    guard let split = changes.dropLast().last else { return drawNetworkChange(heal, words: [heal.text], before: afterHealing, on: &canvas) }
+    let afterSplit = position(of: split)
+    guard afterSplit < afterHealing else {
+      return drawNetworkChange(heal, words: ["\(split.text), \(heal.text)", heal.text], before: afterSplit, on: &canvas)
+    }
+    drawNetworkChange(heal, words: [heal.text], before: afterHealing, on: &canvas)
+    drawNetworkChange(split, words: [split.text], before: afterSplit, on: &canvas)
+  }
+
+  /// Draws a line across the lanes, between the columns before the change and those after it.
+  private func drawNetworkChange(_ note: BoardNote, words: [String], before column: Int, on canvas: inout PictureCanvas) {
+    guard let top = rows.lines.first, let bottom = rows.lines.last else { return }
+    let x = column - 1
     for y in top...bottom where !canvas.vacancy(from: Point(x: x, y: y), upTo: x + 1).isEmpty {
       canvas.write(StyledText("┆", note.kind.style), at: Point(x: x, y: y))
     }
     guard rows.step > 1, rows.hasLineUnderNodes, !rows.footer.isEmpty else { return }
     let place = canvas.vacancy(from: Point(x: x, y: rows.footer.y), upTo: span.upperBound)
-    canvas.write(firstOf: [StyledText(note.text + " ", note.kind.style)], in: place)
+    canvas.write(firstOf: words.map { StyledText($0 + " ", note.kind.style) }, in: place)
   }
 
   private var lastNetworkChange: BoardNote? { notes.last { $0.node == nil } }
@@ -238,7 +254,8 @@ struct WavesDrawing {
   private func position(of note: BoardNote) -> Int {
     let earlier = slots.prefix { slot in
       guard let column = slot.shape?.column else { return true }
-      return column.start < note.event && !column.fans.contains { $0.has(.blocked) || $0.has(.waited) }
+      let isLater = column.fans.contains { $0.has(.blocked) || $0.has(.waited) || $0.involves(note.node, after: note.event) }
+      return column.start < note.event && !isLater
     }
     // Whatever else was blocked there, the node was up for a column in which it took part.
     let active = slots.last { slot in slot.shape?.column.fans.contains { $0.involves(note.node, before: note.event) } == true }

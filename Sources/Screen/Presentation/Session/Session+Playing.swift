@@ -40,13 +40,14 @@ extension Session {
 
   /// Calls `step`. If that takes a single step or a wave, animates the deliveries.
   mutating func animating(isWave: Bool, _ step: (inout Session) -> [ScreenAction]) -> [ScreenAction] {
-    guard playback.isMovingPicture, !playback.play.isPlaying, let before = run else { return step(&self) }
-    let time = playback.shownTime(at: before.bookmark) ?? before.cluster.time
+    guard playback.isMovingPicture, !playback.play.isPlaying, let start = run else { return step(&self) }
+    let before = Motion.Before(run: start, script: script)
+    let time = playback.shownTime(at: start.bookmark) ?? start.cluster.time
     let actions = step(&self)
-    guard cursor > before.cursor, let record = run?.record(of: cursor) else { return actions }
+    guard cursor > start.cursor, let record = run?.record(of: cursor) else { return actions }
     if isWave {
       playback.motion = Motion(waveAfter: before, from: time, endingWith: record)
-    } else if cursor == before.cursor + 1 {
+    } else if cursor == start.cursor + 1 {
       playback.motion = Motion(before: before, from: time, record)
     }
     return actions

@@ -84,7 +84,9 @@ struct Session: Sendable {
   /// The session as it is drawn: while a step is animated, with the run as it was before the step.
   var beforeMotion: Session {
     var shown = self
-    if let motion = playback.motion { shown.content.simulation?.run = motion.before }
+    guard let before = playback.motion?.before else { return shown }
+    shown.content.simulation?.run = before.run
+    shown.content.simulation?.script = before.script
     return shown
   }
 

@@ -7,8 +7,14 @@ import Simulation
 /// The run has already taken the step, and only the display is delayed. The animation is shorter than the typical gap between key presses,
 /// and any key cancels it.
 struct Motion: Sendable {
-  /// The run before the step.
-  let before: Run
+  /// What the screen shows until the message has arrived.
+  struct Before: Sendable {
+    let run: Run
+    /// The step may have moved the script's end to a branch that this run lacks.
+    let script: ScenarioScript?
+  }
+
+  let before: Before
   private let times: ClosedRange<UInt64>
   private var elapsed = 0
 
@@ -18,7 +24,7 @@ struct Motion: Sendable {
   private static let waveMilliseconds: Int = 480
 
   /// Returns nil if the event delivered no message or only a heartbeat, or took no time.
-  init?(before: Run, from time: UInt64, _ record: EventRecord) {
+  init?(before: Before, from time: UInt64, _ record: EventRecord) {
     guard record.delivered?.isHeartbeat == false, time < record.time else { return nil }
     self.before = before
     times = time...record.time
@@ -26,8 +32,8 @@ struct Motion: Sendable {
   }
 
   /// Returns nil if no message was in flight, or no time has passed.
-  init?(waveAfter before: Run, from time: UInt64, endingWith record: EventRecord) {
-    guard before.cluster.network.nextDeliverable != nil, time < record.time else { return nil }
+  init?(waveAfter before: Before, from time: UInt64, endingWith record: EventRecord) {
+    guard before.run.cluster.network.nextDeliverable != nil, time < record.time else { return nil }
     self.before = before
     times = time...record.time
     milliseconds = Self.waveMilliseconds
