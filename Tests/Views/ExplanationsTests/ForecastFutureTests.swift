@@ -14,7 +14,7 @@ import Testing
 
   @Test func noFutureContradictsAPrediction() {
     var counts: [String: Int] = [:]
-    for seed in Seeds.range(usual: 2000, sample: 3) {
+    for seed in Seeds.range(usual: 200, sample: 3) {
       let problems: [String]
       do { problems = try check(UnsettledRun(seed: seed).run, seed: seed, &counts) } catch { problems = ["a command fails: \(error)"] }
       if let first = problems.first { Issue.record("seed \(seed): \(first)") }

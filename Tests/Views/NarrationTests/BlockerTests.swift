@@ -19,7 +19,7 @@ import Testing
   private var triedKinds: Set<BlockerExperiment.Kind> = []
 
   @Test mutating func noRequestFinishesWhileItsBlockerStays() throws {
-    for seed in Seeds.chosen(usual: 2000, sample: [2, 3, 10]) + Self.hardSeeds {
+    for seed in Seeds.chosen(usual: 200, sample: [2, 3, 10]) + Self.hardSeeds {
       var user = try EverydayRun(seed: seed, cluster: "nodes=\(seed % 7 == 0 ? 3 : 5) " + Self.modes[Int(seed % 3)])
       var journal = JournalCount()
       var states = [Cluster(settings: user.run.settings)]

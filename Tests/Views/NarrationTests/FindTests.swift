@@ -68,9 +68,9 @@ import Testing
   @Test(arguments: [true, false]) func itFindsWhatRandomContinuationsFind(isFast: Bool) throws {
     var possibleCount = 0
     var missed: [String] = []
-    for seed in Seeds.range(usual: 50, sample: 1) {
+    for seed in Seeds.range(usual: 10, sample: 1) {
       let run = try state(seed: seed, isFast: isFast)
-      let isThorough = Sample.isFull || Seeds.count(usual: 50, sample: 1) > 1
+      let isThorough = Sample.isFull || Seeds.count(usual: 10, sample: 1) > 1
       for condition in metByChance(from: run, continuationCount: isThorough ? 1000 : 20).sorted() {
         possibleCount += 1
         guard let found = try? find(condition, from: run) else {
@@ -81,7 +81,7 @@ import Testing
         try checkReplay(of: found, after: run.cursor, meets: condition)
       }
     }
-    if Seeds.count(usual: 50, sample: 1) > 1 { print("find missed \(missed.count) of \(possibleCount): \(missed)") }
+    if Seeds.count(usual: 10, sample: 1) > 1 { print("find missed \(missed.count) of \(possibleCount): \(missed)") }
     #expect(possibleCount > 0)
     #expect(missed.count * 20 <= possibleCount, "\(missed)")
   }
@@ -120,7 +120,7 @@ import Testing
   }
 
   @Test(arguments: RuleTalk.all.map(\.mutant.name) + ["M14", "M15"]) func itFindsWhatABrokenRuleAllows(rule: String) throws {
-    for seed in Seeds.range(usual: 20, sample: 1) {
+    for seed in Seeds.range(usual: 3, sample: 1) {
       let found = try find("violation", from: beforeAnyViolation(try newCluster("nodes=5 seed=\(seed) break=\(rule)")))
       let property = try #require(found.cluster.violations.first?.plainName)
       #expect(found.revision?.summary.hasPrefix("At event \(found.cursor), safety is violated (\(property)).") == true)

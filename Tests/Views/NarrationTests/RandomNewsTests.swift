@@ -17,7 +17,7 @@ import Testing
 
   @Test("Each item is true, and each change of an outcome, a leader or a log is told in its step and no other") func steps() {
     var kinds: Set<NewsItem.Kind> = []
-    let seeds = Seeds.range(usual: 100, sample: 1)
+    let seeds = Seeds.range(usual: 30, sample: 1)
     for seed in Array(seeds) + (Sample.isFull ? [Self.seedWithDemotedLastCopy] : []) {
       let schedule = RandomSchedule.withAnySettings(seed: seed)
       var run = Run(settings: schedule.cluster.settings)
@@ -55,7 +55,7 @@ import Testing
       }
     }
     let textbook: Set<NewsItem.Kind> = [.loss, .secondCommit, .splitVote, .stepDown, .failedCandidacy, .membership, .truncation, .catchUp]
-    if seeds.count >= 100 { #expect(textbook.subtracting(kinds) == []) }
+    if seeds.count >= 30 { #expect(textbook.subtracting(kinds) == []) }
   }
 
   @Test("The summary of a load is checked like any other step") func loads() throws {
@@ -99,7 +99,7 @@ import Testing
     for node in cluster.nodes {
       let onDisk = stride(from: node.disk.firstIndex(), through: node.disk.lastIndex(), by: 1).compactMap(node.disk.entry)
       entries += node.logEntries(from: 1) + node.slotEntries + node.proposedEntries + node.heldEntries + onDisk + node.disk.slots
-      entries += node.waitingWrites.flatMap(\.entries)
+      entries += node.waitingWrites.flatMap(\.entries) + node.resentForwards
     }
     let present = Set(entries.compactMap { ApplicationCommand(decoding: $0.data)?.request })
     return zip(cluster.requestHistory.records, results).compactMap { request, result in

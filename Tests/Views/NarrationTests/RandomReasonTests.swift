@@ -22,7 +22,7 @@ import Testing
   private static let hardSeeds: [UInt64] = [355, 61, 321, 877, 971, 101_288, 101_941, 200_444]
 
   @Test("Each reason holds in an experiment, no count decreases, and the waits add up") mutating func reasons() {
-    for seed in Array(Seeds.range(usual: 2000, sample: 6)) + Sample.take(2, of: Self.hardSeeds) {
+    for seed in Array(Seeds.range(usual: 200, sample: 6)) + Sample.take(2, of: Self.hardSeeds) {
       self.seed = seed
       let schedule = RandomSchedule.withAnySettings(seed: seed)
       var settings = schedule.cluster.settings

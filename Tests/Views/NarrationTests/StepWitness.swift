@@ -71,7 +71,7 @@ struct StepWitness {
     case .request: return item.requests.isEmpty ? resultsAfter.count > resultsBefore.count : isTrueSummary(item)
     case .loss: return item.requests.allSatisfy { resultsAfter[$0].outcome == .lost && outcomeBefore($0) == .waiting }
     case .commit, .leadersCommit:
-      let areNew = item.indexes.allSatisfy { before.commits[$0] == nil && after.commits[$0]?.committedBy == item.nodes.first }
+      let areNew = item.indexes.allSatisfy { before.commits[$0] == nil && isCommitted($0, as: item) }
       return areNew && item.requests.allSatisfy { hasCount(resultsAfter[$0].committedAfter, item, unlessAnswered: $0) }
     case .secondCommit: return item.indexes.allSatisfy { isCommittedTwice($0, leader: item.nodes.first, old) }
     case .retry: return item.indexes.allSatisfy { new.commits[$0] != nil }
@@ -96,7 +96,7 @@ struct StepWitness {
     case .lag: return item.nodes.allSatisfy { id in after.nodes.contains { $0.raft?.role == .leader && end($0.id) != end(id) } }
     case .ballots, .poll: return after.nodes.contains { $0.raft?.role != .leader }
     case .readRound: return after.nodes.contains { !$0.reads.isEmpty }
-    case .resend: return states.contains { $0.node(item.nodes[0])?.proposedEntries.isEmpty == false }
+    case .resend: return states.compactMap { $0.node(item.nodes[0]) }.contains { !($0.proposedEntries + $0.resentForwards).isEmpty }
     case .diskWrite: return item.nodes.allSatisfy { id in states.contains { $0.node(id)?.waitingWrites.isEmpty == false } }
     case .lostMessages: return old.network.messages.contains { new.network.message($0.number) == nil }
     case .network: return old.network != new.network
@@ -109,6 +109,13 @@ struct StepWitness {
     // These quote the event log, whose claims have their own tests.
     case .command, .remark: return item.sentence.hasSuffix(".") && !item.sentence.hasSuffix("..")
     }
+  }
+
+  /// If a leader and a proposer commit an index in one step, the news names the proposer.
+  private func isCommitted(_ index: LogIndex, as item: NewsItem) -> Bool {
+    guard let commit = after.commits[index] else { return false }
+    let isDirect = item.sentence.contains(" directly") && commit.directCommits.contains { $0.node == item.nodes.first }
+    return isDirect || commit.committedBy == item.nodes.first
   }
 
   /// A direct answer can shorten the way to the commit afterwards.

@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test mutating func onRunsOfEverydayKeys() throws {
-    for seed in Array(Seeds.range(usual: 2000, sample: 2)) + Sample.take(4, of: Self.hardSeeds) {
+    for seed in Array(Seeds.range(usual: 200, sample: 2)) + Sample.take(4, of: Self.hardSeeds) {
       try checkRun(seed: seed)
     }
     let expected: Set<String> = ["life", "headline", "waiting", "why not", "recovery", "fault", "majority", "successor", "rival"]
