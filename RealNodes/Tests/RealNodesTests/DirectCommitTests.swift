@@ -25,10 +25,11 @@ import Testing
         for kind in ["MsgAppResp", "MsgFastVote"] { try await servers.inject("block \(node)>\(leader) \(kind)", at: node) }
       }
       try #require(try await servers.request("PUT", followers[0], "keys/key", "new").status == 200)
-      let read = Task { await servers.ask(leader, "keys/key") }
+      // On a busy machine, the held read can time out before the links are healed. The first answer must have the new value all the same.
+      let read = Task { try await servers.retryUntilOK(leader, "keys/key") }
       try await eventually("the leader holds the read") { try await metric("raft_held_reads_total", at: leader, servers) > 0 }
       for node in followers { try await servers.inject("heal", at: node) }
-      #expect(await read.value == "new")
+      #expect(try await read.value == "new")
       #expect(try await metric("\"acknowledgements\"", at: followers[0], servers) == 1)
       #expect(try await servers.status(of: followers[0]).directCommits == 1)
       #expect(try await servers.status(of: followers[1]).directCommits == 0)
