@@ -50,7 +50,7 @@ import Testing
     #expect(sweep.points.allSatisfy { (38_000...40_000).contains($0[.classic].meanMicroseconds ?? 0) })
     #expect(sweep.points.first?.contest(.paper).result == .won)
     let lost = try #require(sweep.points.first { $0[.paper].meanMicroseconds ?? 0 > 42_000 })
-    let loss = try Regex("and lose (at|from) \(sweep.label(of: lost.condition).name) write")
+    let loss = try Regex("and loses (at|from) \(sweep.label(of: lost.condition).name) write")
     #expect(sweep.verdict[2].contains(loss))
   }
 }

@@ -85,9 +85,11 @@ extension Sweep {
   private func standing(of mode: ComparedMode) -> String {
     let won = rows(points.filter { $0.contest(mode).result == .won })
     let lost = rows(points.filter { $0.contest(mode).result == .lost })
-    let name = mode.phrase.asOpening
-    guard let won else { return lost.map { "\(name) lose to classic Raft \($0)." } ?? "\(name) never clearly beat classic Raft." }
-    return "\(name) beat classic Raft \(won)" + (lost.map { ", and lose \($0)." } ?? ".")
+    guard let won else {
+      let sentence = lost.map { "\(mode.says("lose")) to classic Raft \($0)." } ?? "\(mode.says("never clearly beat")) classic Raft."
+      return sentence.asOpening
+    }
+    return "\(mode.says("beat").asOpening) classic Raft \(won)" + (lost.map { ", and \(mode.inflecting("lose")) \($0)." } ?? ".")
   }
 
   /// Such as `up to 5% loss`. Nil if there are none.

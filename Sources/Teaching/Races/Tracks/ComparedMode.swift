@@ -62,7 +62,9 @@ package enum ComparedMode: Hashable, Sendable, CaseIterable {
   }
 
   /// Such as `classic Raft wins` or `the recommended settings win`.
-  func says(_ verb: String) -> String { "\(phrase) \(verb)\(isProtocol ? "s" : "")" }
+  func says(_ verb: String) -> String { "\(phrase) \(inflecting(verb))" }
+
+  func inflecting(_ verb: String) -> String { isProtocol ? verb + "s" : verb }
 
   /// Such as `in classic Raft`.
   var circumstance: String { (isProtocol ? "in " : "with ") + phrase }

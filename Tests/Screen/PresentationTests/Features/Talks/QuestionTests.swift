@@ -163,7 +163,7 @@ import UserFiles
     #expect(picture.contains("w when it wins"))
     driver.type("w")
     driver.wait(100)
-    #expect(picture.contains("rules beat classic Raft up to"))
+    #expect(picture.contains("Fast Raft beats classic Raft up to"))
     let size = Size(width: 80, height: 24)
     let text = try #require(driver.application.picture(.svg, of: .race, size: size, glyphs: .unicode, theme: try Self.theme()))
     #expect(text.contains("classic"))
