@@ -69,7 +69,7 @@ struct TalliesDrawing {
     for (position, row) in rows.enumerated() {
       let block = area.rows(position * pitch, count: pitch)
       let line = block.row(isTall ? 1 : 0)
-      let meter = canvas.glyphs.show(meter(of: row, after: previousTitle))
+      let meter = fitted(meter(of: row, after: previousTitle), glyphs: canvas.glyphs)
       previousTitle = row.title
       canvas.buffer.write(meter, row: 0, in: line)
       if isTall {
@@ -136,6 +136,15 @@ struct TalliesDrawing {
       if row.supports.count > 1 { text += " " }
     }
     return text
+  }
+
+  /// Ends a meter that is too long after a whole name, and shows that voters are left out.
+  private func fitted(_ meter: StyledText, glyphs: GlyphSet) -> StyledText {
+    let shown = glyphs.show(meter)
+    let hasOverflow = shown.wrapped(toColumns: area.width).dropFirst().contains { $0.plain.contains { $0 != " " } }
+    guard hasOverflow else { return shown }
+    let ellipsis = glyphs.show(StyledText(" …", .dim))
+    return (shown.wrapped(toColumns: area.width - ellipsis.columns).first ?? "") + ellipsis
   }
 
   private func slot(_ name: String, _ style: Style) -> StyledText {

@@ -12,8 +12,9 @@ import Testing
 
   @Test func randomKeys() throws {
     var seen: Set<String> = []
-    // In seed 70, a truncation drops entries that are not adjacent.
-    for seed in Seeds.chosen(usual: 200, sample: [3, 4, 70]) {
+    // In seed 10, two acks stand in for votes. In seed 70, a truncation drops entries that are not adjacent. In seed 129, a meter is
+    // wider than its panel.
+    for seed in Seeds.chosen(usual: 200, sample: [3, 4, 10, 70, 129]) {
       let mode = ["fast", "recommended", "classic"][Int(seed % 3)]
       let settings = try ScenarioSettings.parse("cluster nodes=\([5, 5, 3, 7][Int(seed / 3 % 4)]) seed=\(seed) \(mode) drop-when-down")
       let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
@@ -29,7 +30,8 @@ import Testing
         var check = Check(reader: try LogsReader(buffer), cluster: driver.application.run.cluster, before: before)
         check.run()
         seen.formUnion(check.seen)
-        try #require(check.errors.isEmpty, "seed \(seed), \(typed.debugDescription)\n\(buffer.picture())")
+        #expect(check.errors.isEmpty, "seed \(seed), \(typed.debugDescription)\n\(buffer.picture())")
+        if !check.errors.isEmpty { break }
       }
     }
     #expect(seen.isSuperset(of: ["(", "[", "✓", "was", "vote", "ack", "ballot", "commit"]), "\(seen)")
@@ -98,7 +100,8 @@ import Testing
       guard let former = before.node(node.id).flatMap({ entry(of: $0, at: column.index) }), former.value != held?.value else { return }
       // Without a line under the entries, one trace above the index stands for all.
       guard held == nil || reader.hasLinesBetweenNodes else { return }
-      let trace = reader.text(in: column, y: held == nil ? y : y + 1)
+      // On a partition's wall, the wall's own label can follow the trace.
+      let trace = String(reader.text(in: column, y: held == nil ? y : y + 1).prefix { !"↑↓".contains($0) })
       if !["was" + former.value, "✗" + former.value].contains(trace) { errors.append("S\(node.id) has no trace of \(former.value)") }
       seen.insert("was")
     }
@@ -109,7 +112,9 @@ import Testing
       // A sentence that gives a rule does not say who counts.
       guard let opening = row.text.firstMatch(of: /S(\d) (?:has|chose|committed|won|lost)\s/), let id = NodeID(opening.1) else { return }
       guard let raft = cluster.running(id) else { return errors.append("S\(id) counts while it is down") }
-      let voterCount = row.counted.count - (row.text.contains("'s ack") ? 1 : 0)
+      let namedAckCount = row.text.contains(/(?:'s|its own) ack/) ? 1 : 0
+      let ackCount = row.text.firstMatch(of: /and (\d) acks/).flatMap { Int($0.1) } ?? namedAckCount
+      let voterCount = row.counted.count - ackCount
       if let amount = row.text.firstMatch(of: /(?:has|with) (\d) \w/), Int(amount.1) != voterCount {
         errors.append("‘\(amount.0)’ is not what the row shows")
       }
@@ -153,7 +158,8 @@ import Testing
       if row.text.contains(" committed ") {
         seen.insert("commit")
         let commit = cluster.commits[index]
-        return Set((row.text.contains(/directly|'s ack/) ? commit?.directCommits.first?.count : commit?.count)?.agreeing ?? [])
+        let isDirect = row.text.contains(/directly|'s ack|its own ack|and \d acks/)
+        return Set((isDirect ? commit?.directCommits.first?.count : commit?.count)?.agreeing ?? [])
       }
       seen.insert(isVote ? "vote" : "ack")
       // A proposer's count is of the nodes that it has heard from, so they must at least have had the value.
@@ -176,7 +182,9 @@ import Testing
       guard let id = row.text.firstMatch(of: /S(\d) (?:must )?keep/).flatMap({ NodeID($0.1) }),
         let election = cluster.elections.elections.last(where: { $0.candidate == id })
       else { return }
-      if Set(row.counted) != Set(election.grants) { errors.append("‘\(row.text)’ should have the reports of \(election.grants)") }
+      let grants = Set(election.grants)
+      let hasReports = row.text.contains(" …") ? grants.isStrictSuperset(of: row.counted) : grants == Set(row.counted)
+      if !hasReports { errors.append("‘\(row.text)’ should have the reports of \(election.grants)") }
       checkInFlight(row, to: id) { $0.kind == .voteResponse && $0.entries.contains { $0.index == row.index } }
     }
 
