@@ -57,8 +57,9 @@ import Transcripts
   @Test("No key or command changes the events of a read-only source", arguments: [Kind.trace, .transcript])
   func readOnly(kind: Kind) throws {
     let start = try screen(kind)
+    let opensAnotherRun = ["tour", "given", "logs"]
     let lines =
-      ScreenVerb.all.filter { !["tour", "given"].contains($0.name) }.flatMap { [$0.name, $0.name + " 1"] } + [
+      ScreenVerb.all.filter { !opensAnotherRun.contains($0.name) }.flatMap { [$0.name, $0.name + " 1"] } + [
         "crash 1", "export html race r",
       ]
     let inputs = KeyBinding.table.flatMap(\.keys).map { [$0] } + lines.map { (":" + $0).map(KeyEvent.character) + [.enter] }
