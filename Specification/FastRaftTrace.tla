@@ -84,12 +84,17 @@ Blank(disk) == disk @@ [
   commits |-> {},                  \* <<term, index>> for each classic commit that the server ever made as a leader (E8).
   held |-> {},                     \* Messages waiting for the next write.
   writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
+  synced |-> disk.commit,          \* The disk's commit index after the last write that had to be synced.
+  isTorn |-> FALSE,                \* Whether a crash has interrupted a write (D1).
   disk |-> disk]
 
 Last == Len(me.log)
 TermAt(log, k) == IF k \in DOMAIN log THEN log[k].term ELSE 0
 Has(k, term) == k <= Last /\ TermAt(me.log, k) = term
 AsLog(entries) == [i \in DOMAIN entries |-> [term |-> entries[i].term, value |-> entries[i].value]]
+\* Whether the log has the entry that a leader's message builds on. A heartbeat may name the term of the last entry that it commits (D6).
+HasBase(message) ==
+  IF message.type = "MsgHeartbeat" THEN message.logTerm = 0 \/ Has(message.frontier, message.logTerm) ELSE Has(message.index, message.logTerm)
 Follows(entries, k) == \A i \in DOMAIN entries : entries[i].index = k + i
 Pairs(entries) == {<<x.index, x.value>> : x \in Range(entries)}
 Filled(slots) == {<<k, slots[k]>> : k \in {i \in 1..IndexMax : slots[i] # None}}
@@ -102,6 +107,7 @@ Names(voted, value) == value # None /\ IF IsByID(voted) THEN ID(voted) = ID(valu
 IsOwn(value) == value.node = n /\ value.incarnation = me.incarnation
 \* E5. The server made this proposal, or received it in its current term. A trace has no clock, so the timeout is not checked.
 IsFresh(k, value) == IsOwn(value) \/ <<me.term, k, value>> \in me.proposed
+ShownConf == <<Range(e.conf[1]), Range(e.conf[2])>>
 Leads == me.role.is = "leader"
 Got(type) == me.got.type = type /\ me.got.term = me.term
 
@@ -118,7 +124,7 @@ Shows(state, s, whose) ==
 Becomes(state) == \E s \in {state} :
   /\ Shows(e.state, s, "by the rules the server")
   /\ Demand(e.state.frontier = s.fast, "R15: by the rules the server has another fast commit index")
-  /\ Demand(<<Range(e.conf[1]), Range(e.conf[2])>> = s.conf, "by the rules the server has other voters")
+  /\ Demand(ShownConf = s.conf, "by the rules the server has other voters")
   /\ Demand((e.role = "StateLeader") = (s.role.is = "leader") /\ (e.role = "StateCandidate" => s.role.is = "candidate"),
             "by the rules the server has another role")
   /\ Demand(e.state.compacted <= s.commit, "R12: a log is compacted up to the commit index only")
@@ -155,31 +161,61 @@ ConfAt(entries, k) ==
 Due == {k \in me.configured + 1..me.applied : Fits(me.conf, chosen[k].value)}
 HasPendingChange(last) == Due # {} \/ \E k \in me.applied + 1..F!Min(last, Last) : IsChange(me.log[k].value)
 
-\* R14. After a membership change, the leader's fast track stays closed until a new entry is committed.
-ApplyConfChange ==
-  /\ Demand(Due # {}, "only a committed change takes effect, and each one once")
-  /\ LET k == CHOOSE k \in Due : \A other \in Due : k <= other
-     IN Only([me EXCEPT !.conf = Changed(@, chosen[k].value.change), !.configured = k, !.barrier = Last + 1])
+\* The indexes of a bootstrap's entries. They have term 1, in which such a cluster has no leader.
+Founding(log) == {k \in DOMAIN log : log[k].term = 1 /\ IsChange(log[1].value)}
 
+\* D7. All founders may take effect with the first, so a configuration that is stored at k may be that of a later index.
+ConfiguredAt(log, k) == IF k \in Founding(log) /\ Len(e.conf[1]) > k THEN F!Highest(Founding(log)) ELSE k
+
+\* R14. After a membership change, the leader's fast track stays closed until a new entry is committed.
+TakeEffect(k, value) == Only([me EXCEPT !.conf = Changed(@, value.change), !.configured = k, !.barrier = Last + 1])
+
+\* D7. If founders have taken effect early, the application still applies their entries, which then changes nothing.
+ApplyConfChange ==
+  LET Lowest(indexes) == CHOOSE k \in indexes : \A other \in indexes : k <= other
+      missing == {k \in Founding(me.log) : k \in me.configured + 1..me.commit /\ Changed(me.conf, me.log[k].value.change) # me.conf}
+      isRepeat == /\ Founding(me.log) # {} /\ ShownConf = me.conf
+                  /\ IF Due = {} THEN TRUE ELSE Changed(me.conf, chosen[Lowest(Due)].value.change) # me.conf
+  IN IF me.applied > 0 /\ missing # {} THEN TakeEffect(Lowest(missing), me.log[Lowest(missing)].value)
+     ELSE IF isRepeat THEN Only(me)
+     ELSE /\ Demand(Due # {}, "only a committed change takes effect, and each one once")
+          /\ TakeEffect(Lowest(Due), chosen[Lowest(Due)].value)
+
+\* D7. A bootstrap keeps the server's term and vote.
 Bootstrap ==
   LET log == AsLog(e.prop.entries) IN
-  /\ Demand(Last = 0 /\ me.term = 0, "only a new server is bootstrapped")
+  /\ Demand(Last = 0, "only a server with an empty log is bootstrapped")
   /\ Demand(\A x \in Range(log) : x.term = 1 /\ IsChange(x.value), "a bootstrap only names the members")
-  /\ Only([me EXCEPT !.term = 1, !.log = log, !.commit = Len(log), !.fast = Len(log), !.conf = ConfAt(log, Len(log))])
+  /\ Only([me EXCEPT !.term = F!Max(@, 1), !.log = log, !.commit = Len(log), !.fast = Len(log), !.conf = ConfAt(log, Len(log))])
 
 -----------------------------------------------------------------------------
 (* Disks and applications *)
 
-\* A restart loses everything that is not on disk. Without the fast track, applied entries are known to be classically committed (R15).
-\* On either track, so are applied membership changes (E8).
+\* D1, D7. The index up to which a stored log proves itself committed: its snapshot, a whole bootstrap, or a membership change that another
+\* one follows.
+ProvenBy(log) ==
+  LET changes == {k \in DOMAIN log : IsChange(log[k].value)}
+      superseded == {k \in changes : \E later \in changes \ Founding(log) : later > k}
+      IsWhole(line) == line.name = "Bootstrap" /\ AsLog(line.prop.entries) = log
+  IN IF \E i \in 2..at : IsWhole(Traces[trace][i]) THEN Len(log) ELSE F!Highest(superseded \cup {F!Min(e.state.compacted, me.commit)})
+
+\* A restart loses everything that is not on disk, and may lose a commit index that was not synced. Without the fast track, applied entries
+\* are known to be classically committed (R15). On either track, so are applied membership changes (E8).
+\* D1. After an interrupted write, the stored term may be older than the log.
 Start ==
   LET applied == e.prop.applied
-      changes == IF SharesCommit THEN {k \in 1..F!Min(applied, Len(me.disk.log)) : IsChange(me.disk.log[k].value)} ELSE {}
-      commit == IF HasFastPath THEN F!Highest(changes \cup {me.disk.commit}) ELSE F!Max(me.disk.commit, applied)
+      log == me.disk.log
+      changes == IF SharesCommit THEN {k \in 1..F!Min(applied, Len(log)) : IsChange(log[k].value)} ELSE {}
+      least == IF HasFastPath THEN F!Highest(changes \cup {me.synced}) ELSE F!Max(me.synced, applied)
+      most == F!Highest({least, me.disk.commit, ProvenBy(log)})
+      commit == IF e.state.commit \in least..most THEN e.state.commit ELSE least
+      term == F!Max(me.disk.term, TermAt(log, Len(log)))
+      configured == ConfiguredAt(log, applied)
   IN /\ Demand(applied <= Len(chosen), "an application has only what was committed")
-     /\ Only([Blank(me.disk) EXCEPT
-          !.incarnation = IF HasFastPath THEN @ + 1 ELSE 0, !.commit = commit, !.fast = commit, !.applied = applied,
-          !.configured = applied, !.conf = ConfAt(chosen, applied), !.commits = me.commits])
+     /\ Only([Blank([me.disk EXCEPT !.commit = F!Min(@, commit)]) EXCEPT
+          !.term = term, !.vote = IF term > me.disk.term THEN Nobody ELSE @, !.incarnation = IF HasFastPath THEN @ + 1 ELSE 0,
+          !.commit = commit, !.fast = commit, !.applied = applied, !.configured = configured,
+          !.conf = ConfAt(IF configured > applied THEN log ELSE chosen, configured), !.commits = me.commits, !.synced = me.synced])
 
 \* The server queues a write of its state and passes committed entries to the application.
 Ready ==
@@ -193,16 +229,25 @@ Ready ==
      /\ Becomes(IF e.prop.written THEN [me EXCEPT !.applied = last, !.writes = Append(@, write), !.held = {}] ELSE [me EXCEPT !.applied = last])
      /\ UNCHANGED <<network, led>>
 
-\* R11, R14, R18. Writes are atomic and ordered. Messages that depend on a write are sent only after it completes.
+\* D1. What a crash has left of a write: the old or the new hard state, with the old log or a beginning of the new one.
+PartOf(disk) ==
+  LET shown == e.prop.disk
+      hard == IF shown.term = disk.term /\ shown.vote = disk.vote /\ shown.commit = disk.commit THEN disk ELSE me.disk
+      hasNewLog == shown.last <= Len(disk.log) /\ shown.lastTerm = TermAt(disk.log, shown.last)
+  IN [hard EXCEPT !.log = IF hasNewLog THEN SubSeq(disk.log, 1, shown.last) ELSE me.disk.log]
+
+\* R11, R14, R18. Writes are ordered, and with the fast track atomic. Messages that depend on a write are sent only after it completes.
 \* D1. Without the fast track, the write of a snapshot may leave the commit index as it was.
 Persist ==
   LET keepsCommit == ~HasFastPath /\ e.prop.disk.compacted > me.disk.commit /\ e.prop.disk.commit = me.disk.commit
-      disk == [Head(me.writes).disk EXCEPT !.commit = IF keepsCommit THEN me.disk.commit ELSE @] IN
-  /\ Demand(me.writes # <<>>, "only a write that waits reaches the disk")
-  /\ Shows(e.prop.disk, disk, "R11: by the rules the disk")
-  /\ Becomes([me EXCEPT !.disk = disk, !.writes = Tail(@)])
-  /\ network' = network \cup Head(me.writes).messages
-  /\ UNCHANGED <<led, chosen>>
+      whole == [Head(me.writes).disk EXCEPT !.commit = IF keepsCommit THEN me.disk.commit ELSE @]
+      disk == IF HasFastPath THEN whole ELSE PartOf(whole)
+      needsSync == [disk EXCEPT !.commit = me.disk.commit] # me.disk
+  IN /\ Demand(me.writes # <<>>, "only a write that waits reaches the disk")
+     /\ Shows(e.prop.disk, disk, "R11: by the rules the disk")
+     /\ Becomes([me EXCEPT !.disk = disk, !.writes = Tail(@), !.synced = IF needsSync THEN disk.commit ELSE @, !.isTorn = disk # whole])
+     /\ network' = IF disk = whole THEN network \cup Head(me.writes).messages ELSE network
+     /\ UNCHANGED <<led, chosen>>
 
 \* A merged message may contain only information from the messages that it combines. A merged append starts where one of them starts. It
 \* ends where one of them ends, and has that message's commit indexes. Merging acknowledgements keeps only the highest, so it needs no rule.
@@ -341,7 +386,7 @@ Decide ==
 SendToFollower ==
   LET end == EndOf(m) IN
   /\ Demand(m.commit <= me.commit /\ m.frontier \in m.commit..me.fast, "a leader announces only committed indexes")
-  /\ Demand(Has(m.index, m.logTerm) /\ end <= Last /\ Follows(m.entries, m.index) /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end),
+  /\ Demand(HasBase(m) /\ end <= Last /\ Follows(m.entries, m.index) /\ AsLog(m.entries) = SubSeq(me.log, m.index + 1, end),
             "a leader sends a part of its log")
   /\ Demand(m.type = "MsgHeartbeat" /\ m.frontier > 0 => m.frontier <= me.role.match[m.to], "R15: a heartbeat commits only what is known to match")
   /\ Demand(m.type = "MsgSnap" => end <= me.commit, "R12: a snapshot reaches up to the commit index only")
@@ -394,7 +439,7 @@ AnswerRead ==
 
 \* The last index of the most recently received append or snapshot, and whether the log already contains it.
 GotEnd == EndOf(me.got)
-HasGot == Has(me.got.index, me.got.logTerm) /\ \A x \in Range(me.got.entries) : Has(x.index, x.term)
+HasGot == HasBase(me.got) /\ \A x \in Range(me.got.entries) : Has(x.index, x.term)
 
 \* R7. If an append truncates the log, the removed entries above the append's last index move into slots.
 Accept ==
@@ -407,7 +452,7 @@ Install ==
   /\ Demand(Got("MsgSnap") /\ k > me.commit /\ ~HasGot, "R12: a snapshot replaces only a log that lacks it")
   /\ Only([me EXCEPT
        !.log = SubSeq(led[me.term], 1, k), !.slots = SlotsAbove(k), !.commit = k, !.fast = F!Max(@, k), !.applied = F!Max(@, k),
-       !.configured = k, !.conf = ConfAt(led[me.term], k)])
+       !.configured = k, !.conf = ConfAt(led[me.term], ConfiguredAt(led[me.term], k))])
 
 Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: a demoted entry is stored in a slot") /\ Only(me)
 
@@ -516,7 +561,8 @@ Arrivals == {"ReceiveAppendEntriesRequest", "ReceiveAppendEntriesResponse", "Rec
              "ReceiveFastProposal", "ReceiveFastVote"}
 
 Step ==
-  CASE e.name = "Ready" -> Ready
+  CASE me.isTorn /\ e.name # "Start" -> Demand(FALSE, "R11: only a crash leaves a part of a write")
+    [] e.name = "Ready" -> Ready
     [] e.name = "Persist" -> Persist
     [] e.name \in Arrivals -> Receive
     [] e.name = "SendAppendEntriesRequest" -> AtLeader(Sends({"MsgApp", "MsgHeartbeat", "MsgSnap"}, SendToFollower))
