@@ -115,6 +115,33 @@ struct ValidateCommandTests {
   }
 
   @Test(
+    "accepts the habits of applications",
+    arguments: [
+      ("a commit index that is not synced", "12"), ("founders that take effect together", "30"),
+      ("a write that is cut short", "26 --classic"), ("a rejected change", "100 --classic"),
+    ])
+  func habits(habit: String, seed: String) throws {
+    let result = try traces(["--seeds", "1", "--first-seed"] + seed.split(separator: " ").map(String.init))
+    #expect(result.status == 0 && result.output.contains("TLC accepts 1 trace"), "\(result.output)\(result.errors)")
+  }
+
+  @Test("rejects a part of a write without a crash, and a change that only one server rejects") func misusedHabits() throws {
+    let whole = try trace("nodes=3 classic", "campaign 1\nsettle\nremove 3\nsettle")
+    func damaged(_ event: String, at node: Int, _ text: String, _ replacement: String) throws -> String {
+      var lines = whole.split(separator: "\n").map(String.init)
+      let position = try #require(lines.firstIndex { $0.hasPrefix(#"{"name":"\#(event)","nid":"\#(node)""#) && $0.contains(text) })
+      lines[position].replace(text, with: replacement)
+      return lines.joined(separator: "\n")
+    }
+    let disk = #""disk":{"term":1,"vote":"1","commit":0,"incarnation":0,"#
+    try expectVerdicts([
+      (whole, ""),
+      (try damaged("Persist", at: 1, disk + #""last":1,"lastTerm":1"#, disk + #""last":0,"lastTerm":0"#), "only a crash"),
+      (try damaged("ApplyConfChange", at: 3, #"[["1","2"],[]]"#, #"[["1","2","3"],[]]"#), "D8"),
+    ])
+  }
+
+  @Test(
     "checks that proposals are bounded",
     arguments: [
       ("loserAimsAgain", "propose 1 a\npropose 2 x\nsettle", "E4: a proposal targets only one index"),
