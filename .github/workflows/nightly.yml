@@ -43,6 +43,21 @@ jobs:
       - run: .ci/install
       - run: .ci/check-swift-build --all
 
+  debug-page:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      options: --init
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/install
+      - run: Packaging/make-web --debug
+      - run: Tools/test --filter WebScreenTests
+      - run: FASTRAFT_PAGE=.build/web/fastraft.html node Web/tests/page.js --sample
+      - run: node Web/tests/compare.js --sample .build/web/fastraft.wasm .build/debug/native-page
+
   # swift.org installs its newest release, whereas the other jobs keep to one version. This image is Ubuntu's, so .ci/run cannot run.
   newest-swift:
     runs-on: ubuntu-24.04
