@@ -212,9 +212,12 @@ async function compareRandom(trace) {
         const { frame, card, scene, dialog } = pair;
         for (const request of random.next({ ...frame, card, scene, dialog }, pair.areas)) await pair.send(...request);
       }
-      // Whatever the inputs led to must survive a reload.
+      // Whatever the inputs led to must survive a reload, which starts a new screen.
       const links = await pair.effects("copy", "action", "share");
       const { work, frame: { place } } = pair;
+      pair.native.stdin.end();
+      await pair.start(SIZES[0]);
+      if (place[0] === "trace") await pair.open("open", "run.log", trace);
       await pair.open("restore", work, ...place);
       // A lesson's page comes back at the end of its movement.
       if (String(links).includes("#lesson/")) place[4] = Math.max(place[4], pair.frame.place[4]);
