@@ -74,6 +74,8 @@ Blank(disk) == disk @@ [
   votes |-> {},                    \* On a leader, <<voter, index, value>> for each fast vote in its term.
   conf |-> <<{}, {}>>,             \* The voters, and the outgoing voters if the configuration is joint.
   configured |-> 0,                \* The index up to which membership changes have taken effect.
+  early |-> 0,                     \* The number of founders that have taken effect before their entries were applied (D7).
+  answers |-> {},                  \* <<index, whether it was rejected>> for each membership change that the server ever answered (D8).
   got |-> NoMessage,               \* The last message received.
   announced |-> {},                \* <<server, term>> for each server that announced support for votes by content ID (E2).
   proposed |-> {},                 \* <<term, index, value>> for each fast proposal received, with the receiver's term (E5).
@@ -149,10 +151,12 @@ Fits(conf, value) ==
   /\ LET new == Changed(conf, value.change)[1]
      IN new # {} /\ (value.change.kind = "simple" => Cardinality((new \ conf[1]) \cup (conf[1] \ new)) <= 1)
 
+Answers == UNION {node[s].answers : s \in Server}
+
 \* The configuration after the entries up to k.
 RECURSIVE ConfAt(_, _)
 ConfAt(entries, k) ==
-  LET changes == {i \in 1..k : IsChange(entries[i].value)} IN
+  LET changes == {i \in 1..k : IsChange(entries[i].value) /\ <<i, TRUE>> \notin Answers} IN
   IF changes = {} THEN <<Range(Traces[trace][1].voters), {}>>
   ELSE LET i == F!Highest(changes)
        IN CHOOSE new \in {IF Fits(old, entries[i].value) THEN Changed(old, entries[i].value.change) ELSE old : old \in {ConfAt(entries, i - 1)}} : TRUE
@@ -168,18 +172,26 @@ Founding(log) == {k \in DOMAIN log : log[k].term = 1 /\ IsChange(log[1].value)}
 ConfiguredAt(log, k) == IF k \in Founding(log) /\ Len(e.conf[1]) > k THEN F!Highest(Founding(log)) ELSE k
 
 \* R14. After a membership change, the leader's fast track stays closed until a new entry is committed.
-TakeEffect(k, value) == Only([me EXCEPT !.conf = Changed(@, value.change), !.configured = k, !.barrier = Last + 1])
+Configure(s, k, conf) == Only([s EXCEPT !.conf = conf, !.configured = k, !.barrier = Last + 1])
 
-\* D7. If founders have taken effect early, the application still applies their entries, which then changes nothing.
+\* D7. The application still applies the entry of a founder that has taken effect early, which then changes nothing.
+AddFounder(k) == Configure([me EXCEPT !.early = IF k > 1 THEN @ + 1 ELSE @], k, Changed(me.conf, me.log[k].value.change))
+
+\* D8. The application may reject a change.
+Answer(k) ==
+  LET conf == Changed(me.conf, chosen[k].value.change)
+      isRejected == conf # me.conf /\ ShownConf = me.conf
+  IN /\ Demand(<<k, ~isRejected>> \notin Answers, "D8: all servers reject the same changes")
+     /\ Configure([me EXCEPT !.answers = @ \cup {<<k, isRejected>>}], k, IF isRejected THEN me.conf ELSE conf)
+
 ApplyConfChange ==
   LET Lowest(indexes) == CHOOSE k \in indexes : \A other \in indexes : k <= other
-      missing == {k \in Founding(me.log) : k \in me.configured + 1..me.commit /\ Changed(me.conf, me.log[k].value.change) # me.conf}
-      isRepeat == /\ Founding(me.log) # {} /\ ShownConf = me.conf
-                  /\ IF Due = {} THEN TRUE ELSE Changed(me.conf, chosen[Lowest(Due)].value.change) # me.conf
-  IN IF me.applied > 0 /\ missing # {} THEN TakeEffect(Lowest(missing), me.log[Lowest(missing)].value)
-     ELSE IF isRepeat THEN Only(me)
-     ELSE /\ Demand(Due # {}, "only a committed change takes effect, and each one once")
-          /\ TakeEffect(Lowest(Due), chosen[Lowest(Due)].value)
+      HasEffect(value) == Changed(me.conf, value.change) # me.conf
+      missing == {k \in Founding(me.log) : k \in me.configured + 1..me.commit /\ HasEffect(me.log[k].value)}
+      isRepeat == me.early > 0 /\ ShownConf = me.conf /\ (Due = {} \/ HasEffect(chosen[Lowest(Due)].value))
+  IN IF me.applied > 0 /\ missing # {} THEN AddFounder(Lowest(missing))
+     ELSE IF isRepeat THEN Only([me EXCEPT !.early = @ - 1])
+     ELSE Demand(Due # {}, "only a committed change takes effect, and each one once") /\ Answer(Lowest(Due))
 
 \* D7. A bootstrap keeps the server's term and vote.
 Bootstrap ==
@@ -214,8 +226,9 @@ Start ==
   IN /\ Demand(applied <= Len(chosen), "an application has only what was committed")
      /\ Only([Blank([me.disk EXCEPT !.commit = F!Min(@, commit)]) EXCEPT
           !.term = term, !.vote = IF term > me.disk.term THEN Nobody ELSE @, !.incarnation = IF HasFastPath THEN @ + 1 ELSE 0,
-          !.commit = commit, !.fast = commit, !.applied = applied, !.configured = configured,
-          !.conf = ConfAt(IF configured > applied THEN log ELSE chosen, configured), !.commits = me.commits, !.synced = me.synced])
+          !.commit = commit, !.fast = commit, !.applied = applied, !.configured = configured, !.early = configured - applied,
+          !.conf = ConfAt(IF configured > applied THEN log ELSE chosen, configured), !.commits = me.commits, !.answers = me.answers,
+          !.synced = me.synced])
 
 \* The server queues a write of its state and passes committed entries to the application.
 Ready ==
@@ -448,11 +461,12 @@ Accept ==
   /\ Only([me EXCEPT !.log = SubSeq(@, 1, me.got.index) \o AsLog(me.got.entries), !.slots = SlotsAbove(GotEnd)])
 
 Install ==
-  LET k == me.got.index IN
+  LET k == me.got.index
+      configured == ConfiguredAt(led[me.term], k) IN
   /\ Demand(Got("MsgSnap") /\ k > me.commit /\ ~HasGot, "R12: a snapshot replaces only a log that lacks it")
   /\ Only([me EXCEPT
        !.log = SubSeq(led[me.term], 1, k), !.slots = SlotsAbove(k), !.commit = k, !.fast = F!Max(@, k), !.applied = F!Max(@, k),
-       !.configured = k, !.conf = ConfAt(led[me.term], ConfiguredAt(led[me.term], k))])
+       !.configured = configured, !.early = configured - k, !.conf = ConfAt(led[me.term], configured)])
 
 Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: a demoted entry is stored in a slot") /\ Only(me)
 
