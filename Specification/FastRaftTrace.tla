@@ -87,6 +87,7 @@ Blank(disk) == disk @@ [
   held |-> {},                     \* Messages waiting for the next write.
   writes |-> <<>>,                 \* Pending writes, each with the messages that depend on it.
   synced |-> disk.commit,          \* The disk's commit index after the last write that had to be synced.
+  snapshot |-> 0,                  \* The index up to which the disk's log was compacted at the last write or restart.
   isTorn |-> FALSE,                \* Whether a crash has interrupted a write (D1).
   disk |-> disk]
 
@@ -153,10 +154,16 @@ Fits(conf, value) ==
 
 Answers == UNION {node[s].answers : s \in Server}
 
+\* The indexes up to k of the membership changes that no server has rejected.
+Unrejected(entries, k) == {i \in 1..k : IsChange(entries[i].value) /\ <<i, TRUE>> \notin Answers}
+
+\* D8. A server that takes over the configuration at k, from a snapshot or at a restart, has accepted the changes that led to it.
+AnswersAt(entries, k) == me.answers \cup {<<i, FALSE>> : i \in Unrejected(entries, k)}
+
 \* The configuration after the entries up to k.
 RECURSIVE ConfAt(_, _)
 ConfAt(entries, k) ==
-  LET changes == {i \in 1..k : IsChange(entries[i].value) /\ <<i, TRUE>> \notin Answers} IN
+  LET changes == Unrejected(entries, k) IN
   IF changes = {} THEN <<Range(Traces[trace][1].voters), {}>>
   ELSE LET i == F!Highest(changes)
        IN CHOOSE new \in {IF Fits(old, entries[i].value) THEN Changed(old, entries[i].value.change) ELSE old : old \in {ConfAt(entries, i - 1)}} : TRUE
@@ -203,13 +210,14 @@ Bootstrap ==
 -----------------------------------------------------------------------------
 (* Disks and applications *)
 
-\* D1, D7. The index up to which a stored log proves itself committed: its snapshot, a whole bootstrap, or a membership change that another
-\* one follows.
+\* D1. The indexes of the membership changes that another one follows, which therefore are committed.
+Superseded(log) ==
+  LET changes == {k \in DOMAIN log : IsChange(log[k].value)} IN {k \in changes : \E later \in changes \ Founding(log) : later > k}
+
+\* D1, D7. The index up to which a stored log proves itself committed: its snapshot, a whole bootstrap, or a superseded change.
 ProvenBy(log) ==
-  LET changes == {k \in DOMAIN log : IsChange(log[k].value)}
-      superseded == {k \in changes : \E later \in changes \ Founding(log) : later > k}
-      IsWhole(line) == line.name = "Bootstrap" /\ AsLog(line.prop.entries) = log
-  IN IF \E i \in 2..at : IsWhole(Traces[trace][i]) THEN Len(log) ELSE F!Highest(superseded \cup {F!Min(e.state.compacted, me.commit)})
+  LET IsWhole(line) == line.name = "Bootstrap" /\ AsLog(line.prop.entries) = log
+  IN IF \E i \in 2..at : IsWhole(Traces[trace][i]) THEN Len(log) ELSE F!Highest(Superseded(log) \cup {F!Min(e.state.compacted, me.commit)})
 
 \* A restart loses everything that is not on disk, and may lose a commit index that was not synced. Without the fast track, applied entries
 \* are known to be classically committed (R15). On either track, so are applied membership changes (E8).
@@ -218,17 +226,19 @@ Start ==
   LET applied == e.prop.applied
       log == me.disk.log
       changes == IF SharesCommit THEN {k \in 1..F!Min(applied, Len(log)) : IsChange(log[k].value)} ELSE {}
-      least == IF HasFastPath THEN F!Highest(changes \cup {me.synced}) ELSE F!Max(me.synced, applied)
+      least == IF HasFastPath THEN F!Highest(changes \cup {me.synced}) ELSE F!Highest(Superseded(log) \cup {me.synced, applied})
       most == F!Highest({least, me.disk.commit, ProvenBy(log)})
       commit == IF e.state.commit \in least..most THEN e.state.commit ELSE least
       term == F!Max(me.disk.term, TermAt(log, Len(log)))
       configured == ConfiguredAt(log, applied)
+      history == IF configured > applied THEN log ELSE chosen
   IN /\ Demand(applied <= Len(chosen), "an application has only what was committed")
+     /\ Demand(e.state.compacted \in me.snapshot..F!Max(me.snapshot, me.applied), "D1: a restart finds the snapshot that was stored")
      /\ Only([Blank([me.disk EXCEPT !.commit = F!Min(@, commit)]) EXCEPT
           !.term = term, !.vote = IF term > me.disk.term THEN Nobody ELSE @, !.incarnation = IF HasFastPath THEN @ + 1 ELSE 0,
           !.commit = commit, !.fast = commit, !.applied = applied, !.configured = configured, !.early = configured - applied,
-          !.conf = ConfAt(IF configured > applied THEN log ELSE chosen, configured), !.commits = me.commits, !.answers = me.answers,
-          !.synced = me.synced])
+          !.conf = ConfAt(history, configured), !.answers = AnswersAt(history, configured), !.commits = me.commits,
+          !.synced = me.synced, !.snapshot = e.state.compacted])
 
 \* The server queues a write of its state and passes committed entries to the application.
 Ready ==
@@ -242,11 +252,13 @@ Ready ==
      /\ Becomes(IF e.prop.written THEN [me EXCEPT !.applied = last, !.writes = Append(@, write), !.held = {}] ELSE [me EXCEPT !.applied = last])
      /\ UNCHANGED <<network, led>>
 
-\* D1. What a crash has left of a write: the old or the new hard state, with the old log or a beginning of the new one.
+\* D1. What a crash has left of a write: the old or the new hard state, with the old log or a beginning of the new one. A write
+\* does not touch the entries that both logs share.
 PartOf(disk) ==
   LET shown == e.prop.disk
       hard == IF shown.term = disk.term /\ shown.vote = disk.vote /\ shown.commit = disk.commit THEN disk ELSE me.disk
-      hasNewLog == shown.last <= Len(disk.log) /\ shown.lastTerm = TermAt(disk.log, shown.last)
+      shared == F!Highest({0} \cup {k \in DOMAIN disk.log : TermAt(me.disk.log, k) = disk.log[k].term})
+      hasNewLog == shown.last \in shared..Len(disk.log) /\ shown.lastTerm = TermAt(disk.log, shown.last)
   IN [hard EXCEPT !.log = IF hasNewLog THEN SubSeq(disk.log, 1, shown.last) ELSE me.disk.log]
 
 \* R11, R14, R18. Writes are ordered, and with the fast track atomic. Messages that depend on a write are sent only after it completes.
@@ -258,7 +270,10 @@ Persist ==
       needsSync == [disk EXCEPT !.commit = me.disk.commit] # me.disk
   IN /\ Demand(me.writes # <<>>, "only a write that waits reaches the disk")
      /\ Shows(e.prop.disk, disk, "R11: by the rules the disk")
-     /\ Becomes([me EXCEPT !.disk = disk, !.writes = Tail(@), !.synced = IF needsSync THEN disk.commit ELSE @, !.isTorn = disk # whole])
+     /\ Demand(TermAt(disk.log, disk.commit) = TermAt(whole.log, disk.commit), "D1: entries are stored before their commit index")
+     /\ Becomes([me EXCEPT
+          !.disk = disk, !.writes = Tail(@), !.synced = IF needsSync THEN disk.commit ELSE @, !.snapshot = e.prop.disk.compacted,
+          !.isTorn = disk # whole])
      /\ network' = IF disk = whole THEN network \cup Head(me.writes).messages ELSE network
      /\ UNCHANGED <<led, chosen>>
 
@@ -466,7 +481,8 @@ Install ==
   /\ Demand(Got("MsgSnap") /\ k > me.commit /\ ~HasGot, "R12: a snapshot replaces only a log that lacks it")
   /\ Only([me EXCEPT
        !.log = SubSeq(led[me.term], 1, k), !.slots = SlotsAbove(k), !.commit = k, !.fast = F!Max(@, k), !.applied = F!Max(@, k),
-       !.configured = configured, !.early = configured - k, !.conf = ConfAt(led[me.term], configured)])
+       !.configured = configured, !.early = configured - k, !.conf = ConfAt(led[me.term], configured),
+       !.answers = AnswersAt(led[me.term], configured)])
 
 Demote == Demand(Pairs(e.prop.entries) \subseteq Filled(me.slots), "R7: a demoted entry is stored in a slot") /\ Only(me)
 

@@ -125,19 +125,72 @@ struct ValidateCommandTests {
     #expect(result.status == 0 && result.output.contains("TLC accepts 1 trace"), "\(result.output)\(result.errors)")
   }
 
-  @Test("rejects a part of a write without a crash, and a change that only one server rejects") func misusedHabits() throws {
-    let whole = try trace("nodes=3 classic", "campaign 1\nsettle\nremove 3\nsettle")
-    func damaged(_ event: String, at node: Int, _ text: String, _ replacement: String) throws -> String {
-      var lines = whole.split(separator: "\n").map(String.init)
-      let position = try #require(lines.firstIndex { $0.hasPrefix(#"{"name":"\#(event)","nid":"\#(node)""#) && $0.contains(text) })
-      lines[position].replace(text, with: replacement)
-      return lines.joined(separator: "\n")
-    }
-    let disk = #""disk":{"term":1,"vote":"1","commit":0,"incarnation":0,"#
+  /// The lines of a classic run, up to the first `event` at `node` that contains `text`. A replacement takes the place of that text.
+  private func classicRun(
+    nodes: Int = 3, _ commands: String, upTo event: String, at node: Int, _ text: String, replacement: String? = nil
+  ) throws -> String {
+    let lines = try trace("nodes=\(nodes) classic", "campaign 1;settle;\(commands)".replacing(";", with: "\n")).split(separator: "\n")
+    let position = try #require(lines.firstIndex { $0.hasPrefix(#"{"name":"\#(event)","nid":"\#(node)""#) && $0.contains(text) })
+    return lines[..<position].joined(separator: "\n") + "\n" + lines[position].replacing(text, with: replacement ?? text) + "\n"
+  }
+
+  /// The line for a restart in term 1.
+  private func restart(_ node: Int, commit: Int, last: Int, compacted: Int = 0, applied: Int = 1, voters: ClosedRange<Int> = 1...3)
+    -> String
+  {
+    """
+    {"name":"Start","nid":"\(node)","role":"StateFollower","state":{"term":1,"vote":"1","commit":\(commit),"incarnation":0,\
+    "last":\(last),"lastTerm":1,"compacted":\(compacted),"frontier":\(commit),"slots":[]},"conf":[\(voters.map(String.init)),[]],\
+    "prop":{"applied":\(applied)}}
+
+    """
+  }
+
+  private func disk(term: Int = 1, vote: Int = 1, commit: Int, last: Int, lastTerm: Int = 1) -> String {
+    #""disk":{"term":\#(term),"vote":"\#(vote)","commit":\#(commit),"incarnation":0,"last":\#(last),"lastTerm":\#(lastTerm)"#
+  }
+
+  @Test("rejects a part of a write that no crash could leave") func impossibleWrites() throws {
+    let withoutCrash = try classicRun(
+      "", upTo: "Persist", at: 1, disk(commit: 0, last: 1), replacement: disk(commit: 0, last: 0, lastTerm: 0))
+    let nextEvent = #"{"name":"Ready","nid":"1"}"#
+    let erasesOldEntry = try classicRun(
+      "propose 1 x;settle", upTo: "Persist", at: 2, disk(commit: 2, last: 2), replacement: disk(commit: 1, last: 1))
+    let commitsReplacedEntry = try classicRun(
+      "isolate 1;propose 1 old;drop all;campaign 2;settle;drop all;heal;tick;settle", upTo: "Persist", at: 1,
+      disk(term: 2, vote: 0, commit: 2, last: 2, lastTerm: 2), replacement: disk(term: 2, vote: 0, commit: 2, last: 2))
     try expectVerdicts([
-      (whole, ""),
-      (try damaged("Persist", at: 1, disk + #""last":1,"lastTerm":1"#, disk + #""last":0,"lastTerm":0"#), "only a crash"),
-      (try damaged("ApplyConfChange", at: 3, #"[["1","2"],[]]"#, #"[["1","2","3"],[]]"#), "D8"),
+      (withoutCrash + nextEvent, "only a crash"), (erasesOldEntry, "the disk has another log"),
+      (commitsReplacedEntry, "before their commit index"),
+    ])
+  }
+
+  @Test("rejects a restart that does not match the stored log and snapshot") func impossibleRestarts() throws {
+    let twoChanges = try classicRun(
+      nodes: 5, "isolate 5;remove 4;settle;drop all;remove 3;settle;drop all;heal;tick;settle", upTo: "Persist", at: 5,
+      disk(commit: 3, last: 3), replacement: disk(commit: 1, last: 3))
+    let snapshot = try classicRun(
+      "isolate 3;propose 1 x;propose 1 y;settle;drop all;compact 1;heal;tick;settle", upTo: "Persist", at: 3, #""compacted":3"#)
+    let noSnapshot = try classicRun("propose 1 x;settle", upTo: "Learn", at: 2, #""commit":2"#)
+    try expectVerdicts([
+      (twoChanges + restart(5, commit: 2, last: 3, voters: 1...5), ""),
+      (twoChanges + restart(5, commit: 1, last: 3, voters: 1...5), "another commit index"),
+      (snapshot + restart(3, commit: 3, last: 3, compacted: 3, applied: 3), ""),
+      (snapshot + restart(3, commit: 1, last: 3), "the snapshot that was stored"),
+      (noSnapshot + restart(2, commit: 1, last: 2), ""),
+      (noSnapshot + restart(2, commit: 2, last: 2, compacted: 2), "the snapshot that was stored"),
+    ])
+  }
+
+  @Test("rejects a membership change that only some servers reject") func disagreements() throws {
+    let (changed, unchanged) = (#"[["1","2"],[]]"#, #"[["1","2","3"],[]]"#)
+    let firstAnswer = /\{"name":"ApplyConfChange","nid":"1".*\n/
+    let agreed = try classicRun("remove 3;settle", upTo: "ApplyConfChange", at: 2, changed)
+    let disputed = try classicRun("remove 3;settle", upTo: "ApplyConfChange", at: 2, changed, replacement: unchanged)
+    let restartWithChange = restart(1, commit: 2, last: 2, applied: 2, voters: 1...2)
+    try expectVerdicts([
+      (agreed, ""), (disputed, "D8"), (agreed.replacing(firstAnswer, with: restartWithChange), ""),
+      (disputed.replacing(firstAnswer, with: restartWithChange), "D8"),
     ])
   }
 
