@@ -1,10 +1,10 @@
 import CBuildOrigin
 
 /// The release number. Keep it in sync with CHANGELOG.md.
-let programVersion = "0.13.0"
+let programVersion = "0.14.0"
 
 enum Version {
-  /// The output of `--version`, such as `fastraft 0.13.0 (commit 1a2b3c4, Swift 6.3, release)`.
+  /// The output of `--version`, such as `fastraft 0.14.0 (commit 1a2b3c4, Swift 6.3, release)`.
   static var text: String {
     let commit = String(cString: build_origin_commit())
     let origin = (commit.isEmpty ? [] : ["commit \(commit)"]) + ["Swift \(compiler)", isOptimized ? "release" : "debug"]

@@ -11,9 +11,9 @@ import Testing
 
   @Test("is told which word to add if an old rule has changed what happened") func changed() throws {
     let found = try warnings("# A repeat\ncluster nodes=3 classic\n" + repeated)
-    #expect(found.count == 1 && found[0].hasPrefix("2: event ") && found[0].hasSuffix("for today's rules, add rules=0.13 to this line"))
+    #expect(found.count == 1 && found[0].hasPrefix("2: event ") && found[0].hasSuffix("for today's rules, add rules=0.14 to this line"))
     #expect(
-      try warnings("campaign 1\nsettle\nfast off\npropose 2 x\nduplicate MsgProp\nsettle\n").map { $0.hasSuffix("\"cluster rules=0.13\"") }
+      try warnings("campaign 1\nsettle\nfast off\npropose 2 x\nduplicate MsgProp\nsettle\n").map { $0.hasSuffix("\"cluster rules=0.14\"") }
         == [true])
   }
 

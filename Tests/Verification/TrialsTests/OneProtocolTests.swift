@@ -29,7 +29,7 @@ import Trials
 
   @Test("The word recommended is stored as the settings that it stands for") func word() throws {
     let words = "fast prevote checkquorum yields tuned direct share-commit avoid-membership-stalls move-losers avoid-delays keep-timer"
-    #expect(try ScenarioSettings.parse("cluster nodes=3 recommended").line == "cluster nodes=3 seed=1 \(words) rules=0.13")
+    #expect(try ScenarioSettings.parse("cluster nodes=3 recommended").line == "cluster nodes=3 seed=1 \(words) rules=0.14")
   }
 
   @Test("The explorer's nodes have the library's rules") func explorer() throws {

@@ -2,7 +2,9 @@
 /// flag, which is set only if the fix matters under the node's settings. Later recordings also have a number for the release.
 struct RecordedFixes {
   /// Lower numbers were never released.
-  private static let numberedReleases: [(release: Release, number: UInt64)] = [(.release11, 5), (.release12, 6), (.current, 7)]
+  private static let numberedReleases: [(release: Release, number: UInt64)] = [
+    (.release11, 5), (.release12, 6), (.release13, 7), (.current, 8),
+  ]
 
   var confirmsReadsAlone: Bool
   /// Whether the node enters the term of a granted pre-vote before it takes its commit position (rule E9.3).

@@ -1,6 +1,6 @@
 /// The releases whose rules differ, oldest first. Each case also stands for the releases since the case before it.
 package enum Release: UInt8, Hashable, Sendable, Comparable {
-  case release5, release7, release8, release9, release10, release11, release12
+  case release5, release7, release8, release9, release10, release11, release12, release13
   /// The rules that ship.
   case current
 
@@ -17,7 +17,8 @@ package enum Release: UInt8, Hashable, Sendable, Comparable {
     case .release10: "0.10"
     case .release11: "0.11"
     case .release12: "0.12"
-    case .current: "0.13"
+    case .release13: "0.13"
+    case .current: "0.14"
     }
   }
 }

@@ -9,7 +9,7 @@ extension Release {
   static let ofUnmarkedRuns: Release = .release10
 
   /// The values of the word `rules`.
-  static let ofClusterLines: [Release] = [.ofUnmarkedRuns, .ofUnmarkedFiles, .release12, .current]
+  static let ofClusterLines: [Release] = [.ofUnmarkedRuns, .ofUnmarkedFiles, .release12, .release13, .current]
 }
 
 extension ClusterSettings {

@@ -44,7 +44,7 @@ extension Cluster {
   }
 
   /// Whether the checks that came with release 0.13 run. A stored run or the scenario of a mutant lists every violation that it expects.
-  private var checksApplications: Bool { settings.rules == .current && !settings.isRecorded && settings.mutants.broken.keepsProtocol }
+  private var checksApplications: Bool { settings.rules >= .release13 && !settings.isRecorded && settings.mutants.broken.keepsProtocol }
 
   /// Checks that all nodes have the same members at an index.
   mutating func checkMembers(_ members: ConfState, at index: LogIndex, of position: Int, isChange: Bool) {

@@ -78,7 +78,7 @@ extension SimulatedNode {
     habits = ApplicationHabits(ownSettings)
     trackedWrites = habits == ApplicationHabits() ? nil : TrackedWrites()
     // The saved membership is out of date if the node has crashed just after it stored a leader's snapshot.
-    if settings.isApplicationDurable && settings.rules == .current && recorded == nil {
+    if settings.isApplicationDurable && settings.rules >= .release13 && recorded == nil {
       diskWhileDown.appliedConfState = habits.savesMembers ? confState : nil
     }
     if !settings.isApplicationDurable || application.appliedIndex < diskWhileDown.snapshot().index {

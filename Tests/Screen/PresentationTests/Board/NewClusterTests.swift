@@ -13,7 +13,7 @@ import Testing
     #expect(driver.application.run.stateDigest() == ScreenDriver.opening(nodes: 3, isFast: false).application.run.stateDigest())
     #expect(
       driver.application.run.settings.line
-        == "cluster nodes=3 seed=1 classic share-commit avoid-membership-stalls keep-timer drop-when-down rules=0.13")
+        == "cluster nodes=3 seed=1 classic share-commit avoid-membership-stalls keep-timer drop-when-down rules=0.14")
     #expect(driver.noticeText == "Started a new cluster nodes=3 seed=1 classic.")
   }
 

@@ -74,13 +74,13 @@ import UserFiles
 
   @Test func finishedTalliesGiveWayToAnOpenOne() throws {
     let commits = "abcdefghij".map { "propose 1 \($0); settle; " }.joined()
-    let words = try end(of: "cluster nodes=5 fast rules=0.13; campaign 1; settle; \(commits)propose 2 z").words()
+    let words = try end(of: "cluster nodes=5 fast rules=0.14; campaign 1; settle; \(commits)propose 2 z").words()
     #expect(words.contains("index 11 j") && words.contains("index 12 z") && !words.contains("not drawn"), "\(words)")
   }
 
   @Test func wideLogsCountTheTalliesThatAreLeftOut() throws {
     let logs = (1...3).map { "given log \($0) a t1 ✓ (p) (q) (r) (s)" }.joined(separator: "; ")
-    let driver = try end(of: "cluster nodes=3 fast rules=0.13; " + logs)
+    let driver = try end(of: "cluster nodes=3 fast rules=0.14; " + logs)
     let shaded = GlyphSet.unicode.painted(in: try ThemeLibrary { _ in nil }.theme(named: "dark"))
     let picture = driver.picture(80, 24, glyphs: shaded)
     #expect(picture.contains("not drawn: 2 tallies"), "\(picture)")
