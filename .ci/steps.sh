@@ -9,7 +9,6 @@ cd "$root" || exit
 export FASTRAFT_STRICT=1
 export FASTRAFT_PROGRAM=$products/fastraft
 
-toolchain=$(dirname "$(readlink -f "$(command -v swift)")")
 work=$(mktemp -d)
 touch "$work"/{failed,skipped,times,tests}
 declare -A background_steps=()
@@ -121,11 +120,13 @@ lint() {
   step "ncurses as a module" 300 .ci/check-ncurses
 }
 
-# Only this step builds swift-nio and BoringSSL. The user's ccache keeps BoringSSL from one clone to the next. The main package must not
-# use it, because it does not see the files that CBuiltInFiles embeds.
+# Only this step builds swift-nio and BoringSSL. It has the options of Tools/test, so that neither rebuilds what the other has built.
 start_server_build() {
-  mkdir -p .build/ccache
-  ln -sf "$(command -v ccache)" .build/ccache/clang
-  start "Building the server" 5000 nice -n 19 env CC="$root/.build/ccache/clang" CCACHE_PATH="$toolchain" CCACHE_BASEDIR="$root" \
-    CCACHE_NOHASHDIR=1 swift build "${build_options[@]}" "$fresh_plan" --quiet --package-path RealNodes --build-tests
+  local name="Server: building"
+  touch "$work/$name.log"
+  (
+    use_ccache
+    timed "$name" 5000 nice -n 19 swift build "${build_options[@]}" "$fresh_plan" --quiet --package-path RealNodes --build-tests
+  ) >"$work/$name.log" &
+  background_steps[$name]=$!
 }

@@ -40,6 +40,13 @@ if [ "$(uname)" = Linux ]; then
   build_options+=(-debug-info-format none)
 fi
 
+# Where .ci/run is at home, every script builds as it does. Elsewhere, a warning of another compiler or system must not stop the build.
+is_ci_platform=false
+if grep -qsx VERSION_CODENAME=bookworm /etc/os-release && [[ $(swift --version 2>&1) == *"Swift version 6.3"* ]]; then
+  is_ci_platform=true
+  export FASTRAFT_STRICT=${FASTRAFT_STRICT:-1}
+fi
+
 products=$(products_of "$root")
 
 if is_from_swift_build "$products"; then
@@ -68,6 +75,16 @@ fresh_plan=--disable-build-manifest-caching
 
 # Package.swift reads this. Only the main package gains from it.
 optimize_simulator() { export FASTRAFT_OPTIMIZED=${FASTRAFT_OPTIMIZED:-simulator}; }
+
+# The user's ccache keeps the server's BoringSSL from one clone to the next. The main package must not use it, because it does not see the
+# files that CBuiltInFiles embeds.
+use_ccache() {
+  if ! $is_ci_platform || ! has ccache || [ -n "${CC:-}" ]; then return; fi
+  mkdir -p "$root/.build/ccache"
+  ln -sf "$(command -v ccache)" "$root/.build/ccache/clang"
+  CCACHE_PATH=$(dirname "$(readlink -f "$(command -v swift)")")
+  export CC=$root/.build/ccache/clang CCACHE_PATH CCACHE_BASEDIR=$root CCACHE_NOHASHDIR=1
+}
 
 # This sed script drops the messages that no option silences: two about the compiler's mode, and one
 # about a flag that Swift Build itself passes.
