@@ -14,6 +14,10 @@ concurrency:
 
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [main, server, browser]
     runs-on: ubuntu-24.04
     container:
       image: swift:6.3-bookworm
@@ -38,11 +42,17 @@ jobs:
           path: |
             .build
             RealNodes/.build
-          key: linux-${{ hashFiles('Package.swift', 'RealNodes/Package.swift', 'Tools/setup.sh') }}
-      - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/run
+          key: linux-${{ matrix.part }}-${{ hashFiles('Package.swift', 'RealNodes/Package.swift', 'Tools/setup.sh') }}
+      - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/run ${{ matrix.part }}
       # DocC's file names have colons, which an artifact may not have.
-      - run: Packaging/make-reference && tar -C .build/packages -czf reference.tar.gz fastraft.doccarchive
-      - uses: actions/upload-artifact@v6
+      - name: Build the reference of the libraries
+        if: matrix.part == 'server'
+        run: |
+          for library in RaftObservation RaftRecording RaftStorage RaftTesting; do swift build --target "$library"; done
+          Packaging/make-reference
+          tar -C .build/packages -czf reference.tar.gz fastraft.doccarchive
+      - if: matrix.part == 'server'
+        uses: actions/upload-artifact@v6
         with:
           name: reference
           path: reference.tar.gz
@@ -204,7 +214,8 @@ jobs:
 
   macos:
     runs-on: macos-26
-    timeout-minutes: 90
+    # It builds both packages twice, and runs the main one's tests at full size. This is the most that GitHub allows.
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v5
       - name: Get etcd/raft's test data
