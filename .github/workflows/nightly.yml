@@ -31,6 +31,14 @@ jobs:
       # Nothing is cached, so that this job also shows that a new machine builds everything.
       - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/full
 
+  more-seeds:
+    runs-on: ubuntu-24.04
+    container: swift:6.3-bookworm
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v5
+      - run: .ci/more-seeds
+
   swift-build:
     runs-on: ubuntu-24.04
     container:
