@@ -35,7 +35,7 @@ import Testing
 
   /// A token keeps the rules of its release, whereas a scenario runs every later rule that leaves its events as they are.
   private func withoutRules(_ scenario: String) -> String {
-    scenario.replacing(#/ rules=0\.1[012]/#, with: "").replacing(#/; the state there is [0-9a-f]+/#, with: "")
+    scenario.replacing(#/ rules=0\.\d+/#, with: "").replacing(#/; the state there is [0-9a-f]+/#, with: "")
   }
 
   @Test(arguments: Sample.last(1, of: releases)) func scenarios(release: String) throws {
@@ -96,6 +96,8 @@ import Testing
         ("c9aaa4f1", "data", "fastraft-data", 1930, [1496, 1377, 1215, 634, 116, 116], [51, 43, 37, 19, 3, 4]),
         ("52a4ef73", "data", "pair-data", 231, [477, 336, 139], [17, 11, 4]),
         ("52a4ef73", "data", "fastraft-data", 1802, [1396, 1169, 1291, 617, 110, 120], [47, 36, 40, 19, 3, 4]),
+        ("322085bb", "data", "pair-data", 235, [490, 332, 143], [18, 11, 4]),
+        ("322085bb", "data", "fastraft-data", 1950, [1661, 1224, 1194, 632, 124, 122], [55, 38, 38, 19, 3, 4]),
       ]))
   func recordings(release: String, archive: String, folder: String, arrivedCount: Int, inputCounts: [Int], comparedCounts: [Int]) throws {
     _ = try unpack(folder, of: release, archive: archive)
@@ -127,7 +129,7 @@ import Testing
       1,
       of: [
         ("cd5349e2", 5), ("0fb69db9", 8), ("a8df16e9", 13), ("a613b046", 21), ("849b64a3", 23), ("58aa11c8", 23), ("38823c13", 23),
-        ("0d19ddc9", 23), ("c9aaa4f1", 23), ("52a4ef73", 23),
+        ("0d19ddc9", 23), ("c9aaa4f1", 23), ("52a4ef73", 23), ("322085bb", 23),
       ]))
   func tokensWithSettings(release: String, count: Int) throws {
     struct Expected: Decodable {
@@ -169,6 +171,7 @@ import Testing
         ("0d19ddc9", "homework.lesson"), ("0d19ddc9", "commit-a-value"), ("0d19ddc9", "recommended.lesson"),
         ("c9aaa4f1", "homework.lesson"), ("c9aaa4f1", "commit-a-value"), ("c9aaa4f1", "recommended.lesson"),
         ("52a4ef73", "homework.lesson"), ("52a4ef73", "commit-a-value"), ("52a4ef73", "recommended.lesson"),
+        ("322085bb", "homework.lesson"), ("322085bb", "commit-a-value"), ("322085bb", "recommended.lesson"),
       ]))
   func handIn(release: String, lesson: String) throws {
     try unpackLooseFiles(of: release)
@@ -178,7 +181,8 @@ import Testing
 
   @Test(
     "A released progress file gives the same hand-in",
-    arguments: Sample.last(1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9", "c9aaa4f1", "52a4ef73"]))
+    arguments: Sample.last(
+      1, of: ["a8df16e9", "a613b046", "849b64a3", "58aa11c8", "38823c13", "0d19ddc9", "c9aaa4f1", "52a4ef73", "322085bb"]))
   func progress(release: String) throws {
     try unpackLooseFiles(of: release)
     let solved = SolvedTasks(storedText: try String(contentsOf: files.file("progress"), encoding: .utf8))
@@ -191,7 +195,7 @@ import Testing
       1,
       of: [
         ("cd5349e2", 569), ("0fb69db9", 578), ("a8df16e9", 576), ("a613b046", 572), ("849b64a3", 577), ("58aa11c8", 577), ("38823c13", 570),
-        ("0d19ddc9", 578), ("c9aaa4f1", 573), ("52a4ef73", 576),
+        ("0d19ddc9", 578), ("c9aaa4f1", 573), ("52a4ef73", 576), ("322085bb", 578),
       ]))
   func trace(release: String, eventCount: Int) throws {
     try unpackLooseFiles(of: release)

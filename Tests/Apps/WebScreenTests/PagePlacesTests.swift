@@ -71,6 +71,35 @@ import Testing
     #expect(saved.contains("propose 3 kept\ncrash 5") && saved.contains("propose 2 kept"))
   }
 
+  @Test func theStorageOfRelease13Opens() throws {
+    let text = try SourceTree.text("Tests/Compatibility/322085bb/browser-storage.json")
+    let visits = try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: [String: [String: String]]])
+    func object(_ json: String?) throws -> [String: Any] {
+      try #require(try JSONSerialization.jsonObject(with: Data((json ?? "").utf8)) as? [String: Any])
+    }
+    var copies: Set<String> = []
+    for visit in visits.values {
+      let state = try object(visit["sessionStorage"]?["state"])
+      let page = try PageDriver()
+      try page.send("restore", [state["work"] as? String ?? ""] + (state["place"] as? [Any] ?? []).map { "\($0)" })
+      #expect(page.problems.isEmpty && page.effects("restored").count == 1 && page.work.contains("rules=0.13"))
+      for (key, stored) in visit["localStorage"] ?? [:] where key.hasPrefix("place ") {
+        let copy = try object(stored)
+        copies.insert(["lines", "ending"].compactMap { copy[$0] as? String }.joined())
+      }
+    }
+    var saved = ""
+    for copy in copies.sorted() {
+      let page = try PageDriver()
+      try page.send("reopen", "key", copy)
+      try page.send("command", "save a")
+      #expect(page.problems.isEmpty)
+      saved += page.effects("download").map { $0[1] }.joined()
+    }
+    #expect(copies.count == 3 && saved.contains("propose 3 kept\ncrash 5") && saved.contains("propose 2 kept"))
+    #expect(saved.matches(of: /rules=\S+/).map { String($0.output) } == ["rules=0.13", "rules=0.13", "rules=0.13"])
+  }
+
   @Test func aCaptionedRunPlaysAsATalk() throws {
     let page = try PageDriver(view: "stage")
     try page.send("system", "dark", "still")

@@ -134,6 +134,10 @@ export const cases = {
     await resumeStagedWork(open, releasedStorage("0d19ddc9"));
   },
 
+  async "the storage of release 0.13 still opens"(open) {
+    await resumeStagedWork(open, releasedStorage("322085bb"));
+  },
+
   async "the storage of release 0.12 still opens"(open) {
     await resumeStagedWork(open, releasedStorage("52a4ef73"));
   },
