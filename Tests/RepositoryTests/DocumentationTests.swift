@@ -100,6 +100,22 @@ import Testing
     for lesson in lessons { #expect(try !SourceTree.text("Sources/Course/Lessons/\(lesson).lesson").isEmpty) }
   }
 
+  @Test("The migration guide has a row for each switch that can set the configuration of etcd/raft's tests apart")
+  func legacySwitches() throws {
+    let files = try SourceTree.files(below: "Sources/Library/Raft/Legacy", suffix: ".swift").filter {
+      $0.contains(#/Legacy/(Legacy|Etcd)/#)
+    }
+    let declarations = try files.flatMap { try SourceTree.text($0).matches(of: #/\n  (?:package )?(?:var|func) (\w+)/#) }
+    let switches = Set(declarations.map(\.1)).subtracting(["release", "etcd"])
+    let guide = try SourceTree.text("Sources/Library/Raft/Raft.docc/MigratingFromEtcdRaft.md")
+    let section = try #require(guide.split(separator: "### What etcd/raft's tests show").dropFirst().first)
+    let lastCells = section.split(separator: "\n").filter { $0.hasPrefix("|") }.compactMap { $0.split(separator: "|").last }
+    let listed = Set(lastCells.flatMap { $0.matches(of: #/`(\w+)`/#).map(\.1) })
+    #expect(switches.subtracting(listed) == [], "add a row for each of these")
+    #expect(listed.subtracting(switches) == [], "these are gone")
+    #expect(switches.count > 30)
+  }
+
   @Test("The manual's durable counter matches the compiled one")
   func counterIsCompiled() throws {
     let blocks = Self.codeBlocks(of: try SourceTree.text("Sources/Library/Raft/Raft.docc/ADurableCounter.md"))

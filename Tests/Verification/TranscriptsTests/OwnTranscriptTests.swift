@@ -1,4 +1,5 @@
 import Foundation
+import Raft
 import TestSupport
 import Testing
 import Transcripts
@@ -17,6 +18,20 @@ struct OwnTranscriptTests {
     // Use a local variable so that a failure prints the diff instead of the whole report.
     let hasPassed = report.passed
     #expect(hasPassed, "\(report.difference)")
+  }
+
+  /// These are about messages without a term, which only etcd/raft accepts.
+  private static let imitatingEtcd = ["acknowledgement_without_a_term", "snapshot_before_first_election", "snapshots_without_a_term"]
+
+  @Test("A transcript runs the current rules, unless it is about etcd/raft's", arguments: TranscriptData.files(in: TranscriptData.own))
+  func currentRules(path: String) throws {
+    let text = try String(contentsOf: TranscriptData.own.appendingPathComponent(path), encoding: .utf8)
+    let file = try TranscriptFile(parsing: text, name: path)
+    guard file.kind == .interaction else { return }
+    var environment = InteractionEnvironment()
+    for directive in file.directives { _ = try environment.run(directive) }
+    let isAboutEtcd = Self.imitatingEtcd.contains { path == "interaction/\($0).txt" }
+    #expect(Set(environment.nodes.map(\.config.rules.legacy)) == [isAboutEtcd ? .release8WithEtcdFaults : Legacy()])
   }
 
   @Test("Each fast-track rule has a transcript")

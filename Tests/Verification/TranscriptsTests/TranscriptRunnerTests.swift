@@ -1,3 +1,4 @@
+import Raft
 import Testing
 import Transcripts
 
@@ -129,5 +130,15 @@ struct TranscriptRunnerTests {
   func mismatch() throws {
     let report = try TranscriptRunner.run("committed cfg=(1,2) idx=(7)\n----\n", name: "t")
     #expect(report.outcomes[0].actual == "error: mismatched input (explicit or _) for voters map[1:{} 2:{}]: [7]\n")
+  }
+
+  @Test("The nodes of etcd/raft's tests differ from Config.published only in their legacy and their limits")
+  func configuration() throws {
+    var environment = InteractionEnvironment()
+    for directive in try TranscriptFile(parsing: "add-nodes 1\n----\n", name: "t").directives { _ = try environment.run(directive) }
+    var expected = Config.published(id: 1, electionTicks: 3, sizePerMessageMax: .max, inflightMessagesMax: Int(Int32.max))
+    expected.seed = 1
+    expected.rules.legacy = .release8WithEtcdFaults
+    #expect(environment.nodes.map(\.config) == [expected])
   }
 }

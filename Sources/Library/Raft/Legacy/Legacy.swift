@@ -10,8 +10,13 @@ package struct Legacy: Hashable, Sendable {
 
   package init(release: Release = .current) { self.release = release }
 
-  /// The rules of our transcripts. Later ones add responses to some writes, and a transcript prints every response.
-  package static let ofTranscripts = Legacy(release: .release8)
+  /// What makes `Config.published` match etcd/raft's own tests byte for byte. No user can choose it. The article `MigratingFromEtcdRaft`
+  /// has a row for each switch.
+  package static let release8WithEtcdFaults: Legacy = {
+    var legacy = Legacy(release: .release8)
+    legacy.etcd = .all
+    return legacy
+  }()
 }
 
 /// Up to release 0.5.

@@ -2,7 +2,8 @@ import Raft
 
 /// The options of `add-nodes`: the new nodes' configuration and initial state.
 struct NewNodeOptions {
-  /// The configuration, without a node ID. By default there are no size limits and the election timeout is three ticks.
+  /// The configuration, without a node ID. As in etcd/raft's tests, there are no size limits and the election timeout is three ticks. The
+  /// node imitates etcd/raft, unless it has `rules=current` or `fast=true`.
   private(set) var config: Config
   /// The initial application state, which is empty unless specified.
   private(set) var snapshot = Snapshot()
@@ -12,7 +13,7 @@ struct NewNodeOptions {
 
   init() {
     config = Config.published(id: noNode, electionTicks: 3, sizePerMessageMax: .max, inflightMessagesMax: Int(Int32.max))
-      .transcribed(fast: false)
+    config.rules.legacy = .release8WithEtcdFaults
   }
 
   /// Parses one argument. Unknown arguments and arguments without a value are ignored, as in etcd/raft's tests.
@@ -75,7 +76,10 @@ struct NewNodeOptions {
     case "checkquorum": config.checkQuorum = try directive.boolean(value, of: key)
     case "disable-conf-change-validation": config.disableConfChangeValidation = try directive.boolean(value, of: key)
     case "step-down-on-removal": config.stepDownOnRemoval = try directive.boolean(value, of: key)
-    case "fast": config = config.transcribed(fast: try directive.boolean(value, of: key))
+    case "fast": config.chooseTrack(isFast: try directive.boolean(value, of: key))
+    case "rules":
+      guard value == "current" else { throw directive.error("expected rules=current, not rules=\(value)") }
+      config.rules.legacy = Legacy()
     default: break
     }
   }

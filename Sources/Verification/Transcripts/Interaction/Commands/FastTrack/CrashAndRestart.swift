@@ -23,7 +23,7 @@ extension InteractionEnvironment {
       guard argument.key == "fast", let value = argument.values?.first else {
         throw .malformed(directive.error("expected fast=true or fast=false, not \(argument.key)"))
       }
-      config = config.transcribed(fast: try parsing { () throws(TranscriptError) in try directive.boolean(value, of: "fast") })
+      config.chooseTrack(isFast: try parsing { () throws(TranscriptError) in try directive.boolean(value, of: "fast") })
     }
     nodes[position].startCount += 1
     config.seed = config.id.value + 1000 * UInt64(nodes[position].startCount)
