@@ -10,18 +10,31 @@ import UserFiles
 
 @Suite("The README and the documentation match the program") struct ReadmeTests {
   @Test("the key table is the program's")
-  func keys() throws {
-    let file = Recording.root.appendingPathComponent("Documentation/Reference/Keys.md")
-    var text = try String(contentsOf: file, encoding: .utf8)
-    let start = try #require(text.range(of: "writes it anew -->\n"))
-    let end = try #require(text.range(of: "<!-- end of keys -->"))
-    let expected = table
-    if Recording.isOn {
+  func keys() throws { try expectInKeysPage(table, as: "keys") }
+
+  @Test("the table of palette commands is the program's")
+  func paletteCommands() throws {
+    let rows = ScreenVerb.all.map { verb in
+      let forms = verb.usage.components(separatedBy: " | ").map { "`:\($0.replacing("|", with: "\\|"))`" }
+      return "| \(forms.joined(separator: ", ")) | \(verb.fullHelp) |\n"
+    }
+    try expectInKeysPage("\n| command | effect |\n| --- | --- |\n\(rows.joined())\n", as: "commands")
+  }
+
+  /// Two tests write this page when they record.
+  private static let keysPageLock = NSLock()
+
+  /// Compares the text between the comments that begin and end a generated part of the page.
+  private func expectInKeysPage(_ expected: String, as part: String) throws {
+    try Self.keysPageLock.withLock {
+      let file = Recording.root.appendingPathComponent("Documentation/Reference/Keys.md")
+      var text = try String(contentsOf: file, encoding: .utf8)
+      let start = try #require(text.firstRange(of: try Regex("<!-- \(part): .* -->\n")))
+      let end = try #require(text.range(of: "<!-- end of \(part) -->"))
+      guard Recording.isOn else { return #expect(String(text[start.upperBound..<end.lowerBound]) == expected) }
       text.replaceSubrange(start.upperBound..<end.lowerBound, with: expected)
       try Data(text.utf8).write(to: file)
-      return
     }
-    #expect(String(text[start.upperBound..<end.lowerBound]) == expected)
   }
 
   /// A picture in the README or the manual.
