@@ -181,7 +181,7 @@ var testTargets: [Target] {
   [
     .target(name: "StoredFields", path: "Tests/StoredFields", swiftSettings: strict),
     .target(name: "TestRuns", dependencies: cluster + ["RandomSchedules"], path: "Tests/TestRuns", swiftSettings: strict),
-    .target(name: "TestSupport", dependencies: ["Platform", "TextFormats"], path: "Tests/TestSupport", swiftSettings: strict),
+    .target(name: "TestSupport", dependencies: ["Platform", "Raft", "TextFormats"], path: "Tests/TestSupport", swiftSettings: strict),
     Layer.apps.tests("FastraftTests", ["fastraft", "fuzz-inputs", "screen-monkey", "terminal-probe", "TestSupport"]),
     Layer.apps.tests("NcursesTerminalTests", ["NcursesTerminal", "UserFiles"]),
     Layer.apps.tests("UserFilesTests", ["UserFiles"]),
@@ -255,7 +255,7 @@ func library(_ name: String) -> Product { .library(name: name, targets: [name]) 
 
 // MARK: - Settings and dependencies
 
-/// CI sets `FASTRAFT_STRICT=1`. Elsewhere a newer compiler's warning must not stop the build, and Xcode rejects the flag in a dependency.
+/// The scripts set this on CI's platform. Elsewhere a new warning must not stop the build, and Xcode rejects the flag in a dependency.
 var strict: [SwiftSetting] { Context.environment["FASTRAFT_STRICT"] == "1" ? [.treatAllWarnings(as: .error)] : [] }
 
 /// Makes each file import what it uses. Embedded Swift requires that, and it keeps all of Foundation from leaking in through a dependency.

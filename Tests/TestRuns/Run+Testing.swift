@@ -10,7 +10,7 @@ extension Run {
   }
 
   package static func passing(_ text: String) throws -> Run {
-    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved"), file: "saved")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved", rules: .current), file: "saved")
     if case .failed(let failure) = runner.runToEnd() { throw failure }
     return runner.run
   }

@@ -30,10 +30,10 @@ enum FuzzTarget: String, CaseIterable {
     guard let text = String(validating: bytes, as: UTF8.self) else { return }
     switch self {
     case .scenario:
-      guard let scenario = try? Scenario.parse(text, file: "input") else { return }
+      guard let scenario = try? Scenario.parse(text, file: "input", rules: .current) else { return }
       var runner = ScenarioRunner(scenario: scenario, file: "input")
       Self.advance(&runner)
-    case .lesson: if let lesson = try? Lesson.parse(text, file: "input") { _ = try? LessonPlayback(lesson, file: "input") }
+    case .lesson: if let lesson = try? Lesson.parse(text, file: "input", rules: .current) { _ = try? LessonPlayback(lesson, file: "input") }
     case .transcript: _ = try? TranscriptRunner.run(text, name: "input")
     case .theme: _ = try? ThemeLibrary.read(text, file: "input.toml")
     case .configuration: _ = try? Configuration.read(text, file: "input.toml")
@@ -51,12 +51,14 @@ enum FuzzTarget: String, CaseIterable {
     precondition((try? SiteComparison.measure(.direct, on: found.network, leader: 0)) != nil, "a write is not answered")
     var settings = ClusterSettings()
     found.network.apply(to: &settings, leader: 0)
-    precondition((try? Scenario.parse(settings.line, file: "input"))?.settings == settings, "the cluster line does not round-trip")
+    precondition(
+      (try? Scenario.parse(settings.line, file: "input", rules: .ofUnmarkedFiles))?.settings == settings,
+      "the cluster line does not round-trip")
   }
 
   /// Uses the input in two ways: as a scenario, from which it generates a state trace, and as a state trace for the model checker.
   private static func takeTrace(_ text: String) {
-    if let scenario = try? Scenario.parse(text, file: "input") { _ = try? StateTrace.text(ofCommandsIn: scenario) }
+    if let scenario = try? Scenario.parse(text, file: "input", rules: .current) { _ = try? StateTrace.text(ofCommandsIn: scenario) }
     let lines = text.split(separator: "\n").compactMap { try? JSONDecoder().decode(StateTraceValue.self, from: Data($0.utf8)) }
     _ = StateTraceModule.text(of: [FullStateTrace(lines: lines)])
   }

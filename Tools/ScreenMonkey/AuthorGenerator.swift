@@ -1,3 +1,4 @@
+import Raft
 import TerminalUI
 
 /// Generates what the author of a talk does. Like ``ActionGenerator``, it never inspects the screen.
@@ -19,7 +20,7 @@ struct AuthorGenerator {
       "wait 15ms # W\nwait 7ms\ncaption W\ncaption W\n", "expect leader 1 # W\n", "show race\ncaption W\n", "crash 5\n\n# W\nrestart 5\n",
       "repeat 2\nstep 3\ncaption W\nend\n", "propose 4 s to 2 3\nshow forecast\n",
     ]
-    var text = "# W\ncluster nodes=5 seed=\(random.number(1...99)) fast\ncampaign 1\nsettle\n"
+    var text = "# W\ncluster nodes=5 seed=\(random.number(1...99)) fast rules=\(Release.current.name)\ncampaign 1\nsettle\n"
     for _ in 0..<random.number(2...6) { text += random.one(of: parts) }
     if random.once(in: 5) { text += "expect leader 4 # W\nsettle\ncaption W\n" }
     if random.once(in: 5) { text = text.replacing("caption ", with: "# ") }

@@ -301,7 +301,7 @@ extension HeadlessScreen {
 
   private mutating func checkOpening(_ text: String) {
     do {
-      var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved"), file: "saved")
+      var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved", rules: .ofUnmarkedFiles), file: "saved")
       runner.runToEnd()
       // A file that was opened with a mistake keeps it.
       if case .failed(let failure)? = runner.outcome, !model.hasFailedLine { fail("a saved run fails: \(failure)\n\(text)") }

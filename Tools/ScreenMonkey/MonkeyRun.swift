@@ -1,6 +1,7 @@
 import Exports
 import Foundation
 import Presentation
+import Raft
 import Runs
 import Simulation
 import TerminalUI
@@ -83,7 +84,7 @@ struct MonkeyRun {
 
   /// Generates a scenario with one to nine nodes and random settings.
   private func randomScenario(_ random: inout SeededGenerator) -> String {
-    var words = ["cluster nodes=\(random.number(1...9)) seed=\(random.number(0...999))"]
+    var words = ["cluster nodes=\(random.number(1...9)) seed=\(random.number(0...999)) rules=\(Release.current.name)"]
     for word in ["classic", "prevote", "checkquorum", "volatile", "slow-disks", "leads-when-removed", "jitter=5ms"]
     where random.once(in: 4) {
       words.append(word)

@@ -20,7 +20,7 @@ struct DebuggerBenchmark: ParsableCommand {
   private static let size: Size = Size(width: 120, height: 36)
 
   func run() throws {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 fast"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 fast", rules: .current))
     let half = "load \(Self.requestCount / 2)"
     for command in ["campaign 1", "settle", half, "crash 1", half] { try run.perform(line: command) }
     var following = Samples()
@@ -47,7 +47,7 @@ struct DebuggerBenchmark: ParsableCommand {
 
   /// Times `W` while nine nodes have 40 proposals in flight.
   private func why() throws -> Samples {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=9 fast"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=9 fast", rules: .current))
     let proposals: [String] = (1...Self.pendingCount).map { "propose \(2 + $0 % 8) v\($0)" }
     for command in ["campaign 1", "settle"] + proposals { try run.perform(line: command) }
     var times = Samples()

@@ -3,6 +3,7 @@ import Exports
 import Foundation
 import Lessons
 import Presentation
+import Raft
 import Runs
 import Simulation
 import TerminalUI
@@ -21,7 +22,7 @@ struct ExportBenchmark: ParsableCommand {
     try measure("lesson") { scale in
       let pages: [String] = (0..<3 * scale).map { "page Value\npropose 2 v\($0)\nsettle\n| {S1|leader} leads.\n" }
       let text: String = "# Long\nteaches patience\npage Start\ncampaign 1\nsettle\n| {S1|leader} leads.\n" + pages.joined()
-      let lesson: LessonPlayback = try LessonPlayback(try Lesson.parse(text, file: "lesson"), file: "lesson")
+      let lesson: LessonPlayback = try LessonPlayback(try Lesson.parse(text, file: "lesson", rules: .current), file: "lesson")
       return (lesson.run.eventCount, { WebPageExport.text(of: lesson) })
     }
     try measure("talk") { scale in
@@ -38,7 +39,7 @@ struct ExportBenchmark: ParsableCommand {
   private static func talk(requestCount: Int) throws -> ClusterScreen {
     let slides = (0..<requestCount).map { "# Value \($0)\npropose 2 v\($0)\nsettle\nshow results\n" }
     var screen = ClusterScreen(run: Run(settings: ClusterSettings()))
-    try screen.load(scenario: "# Long\ncampaign 1\nsettle\n" + slides.joined(), from: "talk")
+    try screen.load(scenario: "# Long\ncluster rules=\(Release.current.name)\ncampaign 1\nsettle\n" + slides.joined(), from: "talk")
     return screen
   }
 

@@ -22,7 +22,7 @@ struct ForecastBenchmark: ParsableCommand {
   }
 
   private func measure(_ settings: String) throws {
-    var run = Run(settings: try ScenarioSettings.parse("cluster \(settings)"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster \(settings)", rules: .current))
     let proposals = (1...3).flatMap { ["propose 2 x\($0) to 3", "propose 4 y\($0) to 5"] }
     for command in ["campaign 1", "settle"] + proposals + ["crash 1"] { try run.perform(line: command) }
     var totals = Samples()

@@ -26,7 +26,7 @@ struct LoadingBenchmark: ParsableCommand {
     try measure("saved session", text: Self.session, open: Self.openScenario)
     try measure("proposals", text: Self.proposals, open: Self.openScenario)
     try measure("lesson --check", text: Self.lesson) {
-      _ = try LessonPlayback(try Lesson.parse($0, file: "lesson"), file: "lesson", checksProse: true)
+      _ = try LessonPlayback(try Lesson.parse($0, file: "lesson", rules: .current), file: "lesson", checksProse: true)
     }
     print("peak memory: \(Self.peakMebibytes) MiB")
     let holds = [measureLoad(""), measureLoad(" with crashes"), measureSweep(), measureLongText(), measureCopies(), try measureLecture()]
@@ -72,7 +72,7 @@ struct LoadingBenchmark: ParsableCommand {
 
   private func measureLecture() throws -> Bool {
     let slides = (0..<25).map { "propose 2 v\($0)\ncaption Sent\nsettle\ncaption Committed\n" }
-    let scenario = try Scenario.parse("campaign 1\nsettle\n" + slides.joined(), file: "talk")
+    let scenario = try Scenario.parse("campaign 1\nsettle\n" + slides.joined(), file: "talk", rules: .current)
     let time = Self.bestMilliseconds {
       let items = (0..<4).map { _ in
         let start = Start(scenario: scenario, file: "talk")
@@ -152,7 +152,7 @@ struct LoadingBenchmark: ParsableCommand {
   }
 
   private static func openScenario(_ text: String) throws {
-    var runner: ScenarioRunner = ScenarioRunner(scenario: try Scenario.parse(text, file: "scenario"), file: "scenario")
+    var runner: ScenarioRunner = ScenarioRunner(scenario: try Scenario.parse(text, file: "scenario", rules: .current), file: "scenario")
     if case .failed(let failure) = runner.runToEnd() { throw failure }
   }
 

@@ -9,7 +9,9 @@ struct LessonDraft {
 
   func playback(checksProse: Bool = false) throws(PageProblem) -> LessonPlayback {
     let lesson: Lesson
-    do throws(ScenarioError) { lesson = try Lesson.parse(text, file: file) } catch { throw PageProblem(error.description) }
+    do throws(ScenarioError) { lesson = try Lesson.parse(text, file: file, rules: .ofUnmarkedFiles) } catch {
+      throw PageProblem(error.description)
+    }
     do throws(ScenarioFailure) { return try LessonPlayback(lesson, file: file, checksProse: checksProse) } catch {
       throw PageProblem(error.description)
     }

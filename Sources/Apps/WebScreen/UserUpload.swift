@@ -47,12 +47,12 @@ struct UserUpload {
   }
 
   private func lesson(_ text: String) throws(ScenarioError) -> Contents {
-    let lesson: Lesson = try Lesson.parse(text, file: name)
+    let lesson: Lesson = try Lesson.parse(text, file: name, rules: .ofUnmarkedFiles)
     return .lesson(lesson, Course.Item(lesson, name: courseName, file: name, text: text))
   }
 
   private func scenario(_ text: String) throws(ScenarioError) -> Contents {
-    let scenario: Scenario = try Scenario.parse(text, file: name)
+    let scenario: Scenario = try Scenario.parse(text, file: name, rules: .ofUnmarkedFiles)
     return .scenario(scenario, Course.Item(scenarioTitled: scenario.title, name: courseName, file: name, text: text))
   }
 

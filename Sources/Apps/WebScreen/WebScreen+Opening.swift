@@ -87,7 +87,9 @@ extension WebScreen {
       let lessons: [String] = screen.course.items(.lesson).map { $0.name }
       if (try? item(.scenario, named: name)) == nil && Keyword.match(name, in: lessons) != nil { return try follow(.lesson(path)) }
       let item: Course.Item = try item(.scenario, named: name)
-      do { open(try Scenario.parse(item.text, file: item.file), item, slide: slide) } catch { throw PageProblem(error.description) }
+      do { open(try Scenario.parse(item.text, file: item.file, rules: .ofUnmarkedFiles), item, slide: slide) } catch {
+        throw PageProblem(error.description)
+      }
     }
   }
 

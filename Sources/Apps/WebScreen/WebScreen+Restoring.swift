@@ -77,7 +77,9 @@ extension WebScreen {
   }
 
   private func start(ofScenario name: String, rules: Release) -> Start? {
-    guard let item = screen.course.item(.scenario, named: name), var scenario = try? Scenario.parse(item.text, file: item.file) else {
+    guard let item = screen.course.item(.scenario, named: name),
+      var scenario = try? Scenario.parse(item.text, file: item.file, rules: .ofUnmarkedFiles)
+    else {
       return nil
     }
     scenario.settings.rules = rules

@@ -25,7 +25,7 @@ struct ExploreFromTests {
     deliver 2>4 MsgVote
     deliver 2>3 MsgVote
 
-    """
+    """.withCurrentRules
 
   private static let bounds = ["--log", "4", "--terms", "3", "--crashes", "0", "--compactions", "1", "--quiet"]
 
@@ -54,7 +54,7 @@ struct ExploreFromTests {
   @Test("A search ends at once if the scenario already reaches its bounds; built-in scenarios work by name")
   func exhausted() throws {
     let files = try TemporaryFiles()
-    try files.write("cluster nodes=2 fast\ncampaign 1\nsettle\npropose 2 x\nsettle\n", to: "start")
+    try files.write("cluster nodes=2 fast\ncampaign 1\nsettle\npropose 2 x\nsettle\n".withCurrentRules, to: "start")
     let limits = ["--user-indexes", "2", "--terms", "1", "--quiet"]
     let result = try Fastraft.run(["explore", "--scenario", files.file("start").path] + limits)
     #expect(result.errors == "")
@@ -87,7 +87,7 @@ struct ExploreFromTests {
       ]))
   func refused(text: String, problem: String) throws {
     let files = try TemporaryFiles()
-    try files.write(text, to: "start")
+    try files.write(text.withCurrentRules, to: "start")
     let result = try Fastraft.run(["explore", "--quiet", "--scenario", files.file("start").path])
     #expect(result.output == "")
     #expect(result.errors.hasPrefix("fastraft: \(files.file("start").path):") && result.errors.contains(problem), "\(result.errors)")
@@ -103,7 +103,7 @@ struct ExploreFromTests {
   func faults(lines: String) throws {
     let files = try TemporaryFiles()
     let cluster = "cluster nodes=3 fast share-commit avoid-membership-stalls keep-timer drop-when-down break=M2"
-    try files.write("\(cluster)\ncampaign 1\nsettle\n\(lines)\n", to: "start")
+    try files.write("\(cluster)\ncampaign 1\nsettle\n\(lines)\n".withCurrentRules, to: "start")
     let result = try Fastraft.run([
       "explore", "--quiet", "--user-indexes", "3", "--compactions", "0", "--scenario", files.file("start").path,
     ])

@@ -5,7 +5,7 @@ import Testing
 @Suite("A scenario that fails halfway") struct FailedLineTests {
   private func run(_ command: String, failingAt line: String) throws -> Invocation.Result {
     let files = try TemporaryFiles()
-    try files.write("cluster nodes=3\ncampaign 1\nsettle\n\(line)\npropose 1 x\n", to: "half.fastraft")
+    try files.write("cluster nodes=3\ncampaign 1\nsettle\n\(line)\npropose 1 x\n".withCurrentRules, to: "half.fastraft")
     return try withExtendedLifetime(files) {
       try Fastraft.run(command.split(separator: " ").map(String.init) + [files.file("half.fastraft").path])
     }

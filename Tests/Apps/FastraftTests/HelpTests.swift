@@ -38,7 +38,7 @@ struct HelpTests {
 
   @Test("Text says reconnect, and JSON keeps mend", arguments: ["reconnect", "mend"]) func reconnecting(verb: String) throws {
     let files = try TemporaryFiles()
-    try files.write("cluster nodes=2 classic\ncut 1 2\n\(verb) 1 2\ncut 1>2\ncampaign 1\nsettle\n", to: "cut.fastraft")
+    try files.write("cluster nodes=2 classic\ncut 1 2\n\(verb) 1 2\ncut 1>2\ncampaign 1\nsettle\n".withCurrentRules, to: "cut.fastraft")
     let path = files.file("cut.fastraft").path
     #expect(try Fastraft.run(["why", path, "--not", "elect 1"]).output.contains("`reconnect 1>2`"))
     #expect(try Fastraft.run(["why", path, "--not", "elect 1", "--json"]).output.contains(#""fix":"`mend 1>2`""#))

@@ -25,7 +25,7 @@ struct OnwardCommandTests {
   @Test("Without the mutant nothing is found; an incomplete search has its own exit status")
   func findsNothing() throws {
     let files = try TemporaryFiles()
-    try files.write("cluster nodes=3 fast\ncampaign 1\nsettle\npropose 2 x\n", to: "start")
+    try files.write("cluster nodes=3 fast\ncampaign 1\nsettle\npropose 2 x\n".withCurrentRules, to: "start")
     let start = files.file("start").path
     let whole = try Fastraft.run(["onward", start, "--steps", "2", "--quiet"])
     #expect(whole.output.hasSuffix("exhausted: no violation\n") && whole.status == 0)

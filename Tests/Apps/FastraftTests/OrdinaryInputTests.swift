@@ -31,7 +31,7 @@ import Testing
   @Test func namesTranslateKindsButNotValues() throws {
     let plain = try run("--plain", "--classic", "--names", "Paper", input: "propose 2 MsgApp\rsettle\r\n").output
     #expect(plain.contains("‘MsgApp’") && plain.contains("AppendEntriesReply") && !plain.contains("MsgAppResp"))
-    try files.write("cluster classic\ncampaign 1\nsettle\npropose 2 MsgApp\nsettle", to: "s")
+    try files.write("cluster classic\ncampaign 1\nsettle\npropose 2 MsgApp\nsettle".withCurrentRules, to: "s")
     for format in ["html", "JSONL", "mermaid"] {
       let exported = try run("export", "s", "--format", format, "--names", "paper").output
       #expect(exported.contains("MsgApp") && exported.contains("AppendEntries") && !exported.contains("MsgAppResp"), "\(format)")

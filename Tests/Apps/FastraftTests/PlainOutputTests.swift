@@ -13,7 +13,7 @@ struct PlainOutputTests {
   @Test("Escape sequences in values, file names and options are made visible")
   func escapes() throws {
     let files = try TemporaryFiles()
-    let scenario = "cluster nodes=3\ncampaign 1\nsettle\npropose 2 \"\(Self.hostile)\"\nsettle\n"
+    let scenario = "cluster nodes=3\ncampaign 1\nsettle\npropose 2 \"\(Self.hostile)\"\nsettle\n".withCurrentRules
     try files.write(scenario, to: "hostile.fastraft")
     let path = files.file("hostile.fastraft").path
     for arguments in Sample.take(
@@ -73,7 +73,7 @@ struct PlainOutputTests {
     let files = try TemporaryFiles()
     try files.write("mine", to: "keep")
     let home = ["HOME": files.directory.path]
-    let classic = "cluster nodes=3 classic\ncampaign 1\nsettle\n"
+    let classic = "cluster nodes=3 classic\ncampaign 1\nsettle\n".withCurrentRules
     for arguments in [
       ["export", "fast-commit", "--format", "svg", "--output"], ["run", "/dev/stdin", "--trace"], ["explore", "--output"],
       ["onward", "break-m20", "--output"],

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("fastraft run checks scenarios without a screen")
@@ -42,6 +43,7 @@ struct RunTests {
 @Suite("fastraft run --trace writes etcd/raft's state traces")
 struct RunTraceTests {
   private static let scenario = "cluster nodes=3 classic\ncampaign 1\nsettle\npropose 2 x\nsettle\nexpect committed 2 x all\n"
+    .withCurrentRules
 
   @Test("Any scenario can be traced, and the trace overwrites only an earlier trace")
   func trace() throws {
@@ -77,7 +79,8 @@ struct RunTraceTests {
     let files = try TemporaryFiles()
     let path = files.file("trace.ndjson").path
     let fast = try Fastraft.run(
-      ["run", "--quiet", "--trace", path, "--trace-form", "etcd", "/dev/stdin"], input: "cluster nodes=3\ncampaign 1\nsettle\n")
+      ["run", "--quiet", "--trace", path, "--trace-form", "etcd", "/dev/stdin"],
+      input: "cluster nodes=3\ncampaign 1\nsettle\n".withCurrentRules)
     #expect(fast.status == 2)
     #expect(
       fast.errors
@@ -86,7 +89,7 @@ struct RunTraceTests {
     #expect(several.status == 64)
     #expect(several.errors.contains("expected one scenario"))
     let preVote = try Fastraft.run(
-      ["run", "--quiet", "--trace", path, "/dev/stdin"], input: "cluster nodes=3 classic prevote\ncampaign 1\nsettle\n")
+      ["run", "--quiet", "--trace", path, "/dev/stdin"], input: "cluster nodes=3 classic prevote\ncampaign 1\nsettle\n".withCurrentRules)
     #expect(preVote.status == 0)
     #expect(
       preVote.errors

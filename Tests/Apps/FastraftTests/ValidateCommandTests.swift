@@ -90,7 +90,7 @@ struct ValidateCommandTests {
 
   private func trace(_ cluster: String, _ commands: String = story) throws -> String {
     let result = try Fastraft.run(
-      ["run", "--trace", "-", "--trace-form", "full", "/dev/stdin"], input: "cluster \(cluster)\n\(commands)\n")
+      ["run", "--trace", "-", "--trace-form", "full", "/dev/stdin"], input: "cluster \(cluster)\n\(commands)\n".withCurrentRules)
     try #require(result.status == 0, "\(result.errors)")
     return result.output
   }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("fastraft why") struct WhyCommandTests {
@@ -59,10 +60,11 @@ import Testing
     let file = FileManager.default.temporaryDirectory.appendingPathComponent("why-\(UUID().uuidString).fastraft")
     defer { try? FileManager.default.removeItem(at: file) }
     let lines = [
-      "cluster nodes=3 seed=3 classic", "campaign 1", "settle", "propose 1 a", "settle", "crash 2", "wipe 2", "restart 2", "tick 1",
+      "cluster nodes=3 seed=3 classic break=lostStateOverlooked", "campaign 1", "settle", "propose 1 a", "settle", "crash 2", "wipe 2",
+      "restart 2", "tick 1",
       "deliver all", "expect violation one-vote", "remove 2", "deliver all", "deliver all", "propose 1 b",
     ]
-    try Data(lines.joined(separator: "\n").utf8).write(to: file)
+    try Data(lines.joined(separator: "\n").withCurrentRules.utf8).write(to: file)
     let result = try Fastraft.run(["why", file.path, "--not", "commit"])
     #expect(result.output.hasPrefix("Index 4 is not committed."), "\(result.output)")
   }

@@ -4,7 +4,7 @@ import Testing
 import WebScreen
 
 @Suite("The screen behind the web page") struct WebScreenTests {
-  static let scenario = "# Three nodes\ncluster nodes=3 seed=1\ncampaign 1\nsettle\n"
+  static let scenario = "# Three nodes\ncluster nodes=3 seed=1\ncampaign 1\nsettle\n".withCurrentRules
 
   @Test(arguments: [
     ("lesson/reads", PageLink.lesson("reads")), ("/Lesson/reads/", .lesson("reads")), ("lesson%2Freads).", .lesson("reads")),

@@ -77,6 +77,6 @@ import Testing
 
   @Test("A cluster line must describe every node", arguments: ["sites=a,b,c", "sites=\"a\"", "round-trips=1,2", "round-trips=1"])
   func clusterLine(setting: String) {
-    #expect(throws: CommandSyntaxError.self) { try ScenarioSettings.parse("cluster nodes=3 \(setting)") }
+    #expect(throws: CommandSyntaxError.self) { try ScenarioSettings.parse("cluster nodes=3 \(setting)", rules: .current) }
   }
 }

@@ -62,7 +62,7 @@ import Testing
   @Test("It replays identically when saved as a scenario") func saved() throws {
     let run = try Self.open(RecordedRun(seed: 4, eventCount: 100)).run
     let text = run.journalText(title: "What has really happened")
-    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved"), file: "saved")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "saved", rules: .current), file: "saved")
     guard case .passed = runner.runToEnd() else {
       Issue.record("it does not replay")
       return

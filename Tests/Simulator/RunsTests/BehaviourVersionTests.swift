@@ -33,7 +33,7 @@ import Testing
   @Test("A scenario that names no rules has the events that it had in 0.11", arguments: BuiltInScenario.all.map(\.name))
   func sameEvents(name: String) throws {
     let text = try #require(BuiltInScenario.named(name)).text.replacing(" rules=\(Release.current.name)", with: "")
-    var scenario = try Scenario.parse(text, file: name)
+    var scenario = try Scenario.parse(text, file: name, rules: .ofUnmarkedFiles)
     guard scenario.settings.rules == .ofUnmarkedFiles else { return #expect(text.contains("recommended")) }
     var today = ScenarioRunner(scenario: scenario, file: name)
     scenario.settings.rules = .release10

@@ -44,13 +44,13 @@ import Testing
     var runner = ScenarioRunner(explaining: try builtIn.scenario(), file: name)
     runner.runToEnd()
     let saved = runner.run.journalText(title: builtIn.title)
-    var replay = ScenarioRunner(explaining: try Scenario.parse(saved, file: "saved"), file: "saved")
+    var replay = ScenarioRunner(explaining: try Scenario.parse(saved, file: "saved", rules: .current), file: "saved")
     #expect(replay.runToEnd() == .passed(eventCount: runner.run.cursor, expectationCount: 0))
     #expect(replay.run.stateDigest() == runner.run.stateDigest())
     // A saved session also contains claims about its final state, which must hold.
     let session = runner.run.sessionText(title: builtIn.title)
     #expect(session.contains("\nexpect leader "))
-    var again = ScenarioRunner(explaining: try Scenario.parse(session, file: "session"), file: "session")
+    var again = ScenarioRunner(explaining: try Scenario.parse(session, file: "session", rules: .current), file: "session")
     let claims = session.split(separator: "\n").count { $0.hasPrefix("expect ") }
     #expect(again.runToEnd() == .passed(eventCount: runner.run.cursor, expectationCount: claims))
   }

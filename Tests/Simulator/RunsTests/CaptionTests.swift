@@ -4,7 +4,8 @@ import Testing
 @Suite("Captions and numbers as people write them") struct CaptionTests {
   /// Each caption as its heading, followed by its paragraphs.
   private func captions(_ body: String) throws -> [[String]] {
-    var runner = ScenarioRunner(scenario: try Scenario.parse("# A talk\ncampaign 1\nsettle\n\n" + body, file: "t"), file: "t")
+    var runner = ScenarioRunner(
+      scenario: try Scenario.parse("# A talk\ncampaign 1\nsettle\n\n" + body, file: "t", rules: .current), file: "t")
     runner.runToEnd()
     return try #require(runner.script).cues.compactMap { cue in
       guard case .caption(let caption) = cue.kind else { return nil }
@@ -47,6 +48,8 @@ import Testing
   }
 
   @Test func settingsReadThousandsToo() throws {
-    #expect(try ScenarioSettings.parse("cluster seed=1,000 tick=1,000ms") == ScenarioSettings.parse("cluster seed=1000 tick=1s"))
+    #expect(
+      try ScenarioSettings.parse("cluster seed=1,000 tick=1,000ms", rules: .current)
+        == ScenarioSettings.parse("cluster seed=1000 tick=1s", rules: .current))
   }
 }

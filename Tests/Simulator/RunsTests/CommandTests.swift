@@ -1,6 +1,7 @@
 import Raft
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("The command language") struct CommandTests {
@@ -97,7 +98,7 @@ import Testing
       ("nodes=3 nodes=4", "nodes"), ("fast fast", "fast"), ("seed=1 prevote seed=1", "seed"), ("break=M4 break=M8", "break"),
     ] {
       do throws(CommandSyntaxError) {
-        _ = try ScenarioSettings.parse("cluster \(line)")
+        _ = try ScenarioSettings.parse("cluster \(line)", rules: .current)
         Issue.record("\(line) was accepted")
       } catch {
         #expect(error.description.hasPrefix("\(name) is given twice on one line; expected each setting once"))
@@ -120,7 +121,7 @@ import Testing
   @Test("An invalid command is reported with its file, line and expected input") func invalidLine() {
     let text = "# Title\ncluster nodes=3 seed=1 fast\n\ncampaign 1\nsettle\n\nfrobnicate 3\n"
     do throws(ScenarioError) {
-      _ = try Scenario.parse(text, file: "a.fastraft")
+      _ = try Scenario.parse(text, file: "a.fastraft", rules: .current)
       Issue.record("the scenario was accepted")
     } catch {
       #expect(error.description.hasPrefix("a.fastraft:7: unknown command \"frobnicate\"; expected a command such as"))
@@ -135,40 +136,40 @@ import Testing
       "cluster election=2 heartbeat=2", "cluster nodes=3\ncluster nodes=4", "heal\ncluster nodes=4",
     ])
   func badSettings(text: String) {
-    #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "f") }
+    #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "f", rules: .current) }
   }
 
   @Test("Limits on the cluster line reach every node, and are written back unless they are the defaults")
   func limitsOnTheSettingsLine() throws {
     let line =
       "cluster nodes=3 seed=1 fast message=16 window=1 proposals=2 repeats=3 decide=4 resend=5 backoff=6 inflight=7 inflight-bytes=32 uncommitted=8"
-    let scenario = try Scenario.parse(line + "\ncampaign 1\n", file: "f")
-    #expect(scenario.settings.line == line)
+    let scenario = try Scenario.parse(line + "\ncampaign 1\n", file: "f", rules: .current)
+    #expect(scenario.settings.line == line.withCurrentRules)
     let config = try #require(Run(settings: scenario.settings).cluster.node(3)?.raft?.replica.config)
     #expect((config.fastWindow, config.fastProposalsMax, config.rules.fastVoteRepeatsMax) == (1, 2, 3))
     #expect((config.rules.fastDecisionTicks, config.rules.fastRetransmitTicks, config.rules.fastBackOffTicksMax) == (4, 5, 6))
     #expect((config.inflightMessagesMax, config.inflightBytesMax, config.uncommittedEntriesSizeMax) == (7, 32, 8))
-    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster window=0\n", file: "f") }
-    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster inflight=x\n", file: "f") }
+    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster window=0\n", file: "f", rules: .current) }
+    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster inflight=x\n", file: "f", rules: .current) }
     // This limit is too small for even one message.
-    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster message=64 inflight-bytes=32\n", file: "f") }
+    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster message=64 inflight-bytes=32\n", file: "f", rules: .current) }
   }
 
   @Test("Settings round-trip through parsing and printing") func settings() throws {
     let words = "cluster nodes=4 seed=99 classic prevote checkquorum volatile bootstrap"
     let line = "\(words) election=20 heartbeat=2 tick=50ms latency=5500us jitter=0"
-    let scenario = try Scenario.parse("\(line)\nsettle\n", file: "f")
-    #expect(scenario.text == "\(line) rules=0.11\nsettle\n")
+    let scenario = try Scenario.parse("\(line)\nsettle\n", file: "f", rules: .current)
+    #expect(scenario.text == "\(line) rules=\(Release.current.name)\nsettle\n")
     #expect(scenario.settings.nodeCount == 4)
     #expect(scenario.settings.seed == 99)
     #expect(!scenario.settings.fastPath)
     #expect(scenario.settings.preVote && scenario.settings.checkQuorum && !scenario.settings.isApplicationDurable)
     #expect(scenario.settings.bootstrap)
-    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3 bootstrap learners=1\n", file: "f") }
+    #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3 bootstrap learners=1\n", file: "f", rules: .current) }
   }
 
   @Test("CRLF and a missing final newline are accepted") func lineEnds() throws {
-    let scenario = try Scenario.parse("# T\r\ncluster nodes=3\r\ncampaign 1\r\nsettle", file: "f")
+    let scenario = try Scenario.parse("# T\r\ncluster nodes=3\r\ncampaign 1\r\nsettle", file: "f", rules: .current)
     #expect(scenario.title == "T")
     #expect(scenario.steps.map(\.text) == ["campaign 1", "settle"])
     #expect(scenario.steps.map(\.line) == [3, 4])
@@ -176,11 +177,12 @@ import Testing
 
   @Test("Binary data is rejected") func binary() {
     let bytes: [UInt8] = [0x7f, 0x45, 0x4c, 0x46, 0, 1, 2, 3, 0xff, 0xfe, 10, 200]
-    #expect(throws: ScenarioError.self) { try Scenario.parse(String(decoding: bytes, as: UTF8.self), file: "f") }
+    #expect(throws: ScenarioError.self) { try Scenario.parse(String(decoding: bytes, as: UTF8.self), file: "f", rules: .current) }
   }
 
   @Test("A failed claim stops the scenario at its line and reports the actual state") func failedClaim() throws {
-    let scenario = try Scenario.parse("cluster nodes=3 seed=1 fast\ncampaign 1\nsettle\nexpect leader 2\npropose 1 x\n", file: "f")
+    let scenario = try Scenario.parse(
+      "cluster nodes=3 seed=1 fast\ncampaign 1\nsettle\nexpect leader 2\npropose 1 x\n", file: "f", rules: .current)
     var runner = ScenarioRunner(scenario: scenario, file: "f")
     guard case .failed(let failure) = runner.runToEnd() else {
       Issue.record("it passed")
@@ -199,7 +201,7 @@ import Testing
       ("mend 1 2", "those links are not cut"),
       ("cut 1 1", "a node has no link to itself"), ("partition 1 | 1", "S1 is in two groups"),
     ] {
-      var runner = ScenarioRunner(scenario: try Scenario.parse("cluster nodes=3\n\(line)", file: "f"), file: "f")
+      var runner = ScenarioRunner(scenario: try Scenario.parse("cluster nodes=3\n\(line)", file: "f", rules: .current), file: "f")
       guard case .failed(let failure) = runner.runToEnd() else {
         Issue.record("\(line) passed")
         continue

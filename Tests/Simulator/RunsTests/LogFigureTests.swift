@@ -36,10 +36,12 @@ import Testing
   }
 
   @Test func setsTheSizeAndTheProtocolOfAScenario() throws {
-    let classic = try Scenario.parse("given logs 567 58 58\n", file: "f")
+    let classic = try Scenario.parse("given logs 567 58 58\n", file: "f", rules: .current)
     #expect(classic.settings.nodeCount == 3 && !classic.settings.fastPath && classic.allWarnings().isEmpty)
-    #expect(try Scenario.parse("given logs 1 (x) | 1\ncluster seed=4\n", file: "f").settings.fastPath)
-    #expect(#expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=5\ngiven logs 1|1|1\n", file: "f") }?.line == 2)
+    #expect(try Scenario.parse("given logs 1 (x) | 1\ncluster seed=4\n", file: "f", rules: .current).settings.fastPath)
+    #expect(
+      #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=5\ngiven logs 1|1|1\n", file: "f", rules: .current) }?.line
+        == 2)
   }
 
   @Test func canBeExpected() throws {

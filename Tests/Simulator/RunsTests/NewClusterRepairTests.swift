@@ -36,7 +36,7 @@ import Testing
   @Test("It elects a leader where an old file, which lacks the words, does not", arguments: [hastyCandidate, shrinking], [false, true])
   func elects(text: String, fastPath: Bool) throws {
     func passes(isNew: Bool) throws -> Bool {
-      var scenario = try Scenario.parse(text, file: "accident")
+      var scenario = try Scenario.parse(text, file: "accident", rules: .current)
       scenario.settings.fastPath = fastPath
       if isNew { scenario.settings = Start(newCluster: scenario.settings).run.settings }
       var runner = ScenarioRunner(scenario: scenario, file: "accident")

@@ -16,7 +16,7 @@ import Testing
       everyInput, slowDisks,
     ])
   func opens(_ shared: Shared) throws {
-    var scenario = try Scenario.parse(shared.scenario, file: "shared")
+    var scenario = try Scenario.parse(shared.scenario, file: "shared", rules: .ofUnmarkedFiles)
     scenario.settings.rules = .release10
     var runner = ScenarioRunner(scenario: scenario, file: "shared")
     runner.runToEnd()

@@ -107,7 +107,8 @@ import TextFormats
     let examples = try SourceTree.text(Self.path).components(separatedBy: "```").filter { $0.hasPrefix("text\n") }
     #expect(examples.count == 4)
     for example in examples {
-      var runner = ScenarioRunner(scenario: try Scenario.parse(String(example.dropFirst(5)), file: Self.path), file: Self.path)
+      var runner = ScenarioRunner(
+        scenario: try Scenario.parse(String(example.dropFirst(5)), file: Self.path, rules: .current), file: Self.path)
       if case .failed(let failure) = runner.runToEnd() { throw failure }
     }
   }

@@ -16,7 +16,7 @@ import Testing
       session.askWhatIf()
       let run = session.run
       let saved = run.journalText(title: "Seed \(seed)")
-      var runner = ScenarioRunner(scenario: try Scenario.parse(saved, file: "saved"), file: "saved")
+      var runner = ScenarioRunner(scenario: try Scenario.parse(saved, file: "saved", rules: .current), file: "saved")
       let outcome = runner.runToEnd()
       for (verb, count) in session.verbs { performed[verb, default: 0] += count }
       var end = run

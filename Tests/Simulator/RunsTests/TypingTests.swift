@@ -46,13 +46,14 @@ import Testing
   }
 
   @Test func settings() throws {
-    let clean = try ScenarioSettings.parse("cluster nodes=3 seed=7 classic prevote slow-disks election=20 latency=80000 break=M4,M8")
+    let clean = try ScenarioSettings.parse(
+      "cluster nodes=3 seed=7 classic prevote slow-disks election=20 latency=80000 break=M4,M8", rules: .current)
     for line in [
       "Cluster: Nodes = 3, Seed = 7, Classic, Pre-Vote, Slow Disks, election = 20 ticks, latency = 80 ms, break = m4, m8",
       "cluster nodes 3 seed:7 fast=off prevote=on checkquorum=no slow_disks break=M4,M8 election=20 latency=0.08s",
-    ] { #expect(try ScenarioSettings.parse(line) == clean, "\(line)") }
+    ] { #expect(try ScenarioSettings.parse(line, rules: .current) == clean, "\(line)") }
     let lines = "nodes = 3\ncluster classic prevote slow-disks break=M4,M8\nSeed=7\nelection =20, latency = 80ms\nlatency 1 2 5"
-    #expect(try Scenario.parse(lines, file: "f").settings == clean)
+    #expect(try Scenario.parse(lines, file: "f", rules: .current).settings == clean)
   }
 
   @Test func allStandsForTheOtherNodesInALink() throws {
@@ -75,15 +76,15 @@ import Testing
       ("tick\nnodes = 3", "comes too late"), ("expect role 2 learner", "role is follower"),
     ])
   func refusal(line: String, cause: String) {
-    let message = #expect(throws: ScenarioError.self) { try Scenario.parse(line, file: "f") }?.description ?? ""
+    let message = #expect(throws: ScenarioError.self) { try Scenario.parse(line, file: "f", rules: .current) }?.description ?? ""
     #expect(message.contains(cause) && message.count < 140, "\(message)")
   }
 
   @Test("A suspicious value is kept as typed and gets a warning", arguments: ["'x'", "`x`", "“x", "x,", "x.", "x\u{200B}", "x₁"])
   func doubtful(value: String) throws {
-    let scenario = try Scenario.parse("settle\npropose 2 \(value)", file: "f")
+    let scenario = try Scenario.parse("settle\npropose 2 \(value)", file: "f", rules: .current)
     #expect(scenario.steps.last?.command == .propose(.id(NodeID(2)), value) && scenario.warnings.map(\.line) == [2])
-    #expect(try Scenario.parse(scenario.text, file: "f").warnings == [])
+    #expect(try Scenario.parse(scenario.text, file: "f", rules: .current).warnings == [])
   }
 
   @Test(
@@ -98,14 +99,14 @@ import Testing
     ])
   func nearMiss(claim: String, hint: String) throws {
     let text = "campaign 1\nsettle\npropose 2 x\nsettle\nput 2 k word\nsettle\nexpect not \(claim)"
-    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "f"), file: "f")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "f", rules: .current), file: "f")
     #expect(runner.scenario.warnings.map(\.line) == [7] && runner.scenario.warnings.first?.message.hasSuffix(hint) == true)
     #expect(runner.runToEnd() == .passed(eventCount: runner.run.cursor, expectationCount: 1))
   }
 
   @Test func valuesThatTheFileUsesGetNoWarning() throws {
     let claims = ["[x]", "x1", "y", "noop", "+4", "·"].map { "expect not committed 9 \($0)\n" }.joined()
-    #expect(try Scenario.parse("propose 1 x\npropose 1 4\n\(claims)contend 1 [x] 2 x1", file: "f").warnings == [])
+    #expect(try Scenario.parse("propose 1 x\npropose 1 4\n\(claims)contend 1 [x] 2 x1", file: "f", rules: .current).warnings == [])
   }
 
   @Test(arguments: ["expect committed 2 [x t9]", "drop all vote"])
@@ -113,7 +114,7 @@ import Testing
 
   private func holds(_ claim: String) throws -> Bool {
     let text = "cluster nodes=3\ncampaign 1\nsettle\npropose 2 x\nsettle\nadd 4\nsettle\npropose 1 \"\"\nsettle\nexpect \(claim)"
-    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "f"), file: "f")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "f", rules: .current), file: "f")
     guard case .failed(let failure) = runner.runToEnd() else { return true }
     try #require(failure.line == 10)
     return false
@@ -143,7 +144,7 @@ import Testing
 
   @Test func carriageReturnsDoNotMakeOneLongComment() throws {
     var runner = ScenarioRunner(
-      scenario: try Scenario.parse("\u{FEFF}# Title\rcampaign 1\rsettle\rexpect leader 2\r", file: "f"), file: "f")
+      scenario: try Scenario.parse("\u{FEFF}# Title\rcampaign 1\rsettle\rexpect leader 2\r", file: "f", rules: .current), file: "f")
     #expect(runner.scenario.title == "Title")
     guard case .failed(let failure) = runner.runToEnd() else { throw CommandFailure(.expectation, "the false expectation held") }
     #expect(failure.line == 4)
@@ -158,10 +159,10 @@ import Testing
       ("repeat 65\npropose 1 \(value)\nend", 3, "bytes of values"),
       ("expect " + String(repeating: "not ", count: 50_000) + "up 1", 1, "negations"),
     ] {
-      let error = #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "f") }
+      let error = #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "f", rules: .current) }
       #expect(error?.line == line && error?.description.contains(cause) == true, "\(String(describing: error))")
     }
-    #expect(try Scenario.parse("Repeat 3 times\npropose 1 \(value)\nEnd", file: "f").steps.count == 3)
+    #expect(try Scenario.parse("Repeat 3 times\npropose 1 \(value)\nEnd", file: "f", rules: .current).steps.count == 3)
   }
 
   @Test("A token is found in the text around it") func tokens() throws {

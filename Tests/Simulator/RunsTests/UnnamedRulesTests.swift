@@ -6,7 +6,7 @@ import Testing
   private let repeated = "campaign 1\nsettle\npropose 2 x\nduplicate MsgProp\nsettle\n"
 
   private func warnings(_ text: String) throws -> [String] {
-    try Scenario.parse(text, file: "own").allWarnings().map { "\($0.line): \($0.message)" }
+    try Scenario.parse(text, file: "own", rules: .ofUnmarkedFiles).allWarnings().map { "\($0.line): \($0.message)" }
   }
 
   @Test("is told which word to add if an old rule has changed what happened") func changed() throws {

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("slow and load") struct WhatIfTests {
   private func run(_ commands: String, cluster: String = "") throws -> Run {
-    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster))
+    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster, rules: .current))
     for line in ("campaign 1; settle; " + commands).split(separator: "; ") { try run.perform(line: String(line)) }
     return run
   }
@@ -25,7 +25,7 @@ import Testing
   }
 
   private func reopened(_ run: Run) throws -> Run {
-    var runner = ScenarioRunner(scenario: try Scenario.parse(run.sessionText(), file: "saved"), file: "saved")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(run.sessionText(), file: "saved", rules: .current), file: "saved")
     runner.runToEnd()
     return runner.run
   }

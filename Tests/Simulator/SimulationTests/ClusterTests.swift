@@ -6,7 +6,7 @@ import Testing
 @Suite("A cluster") struct ClusterTests {
   /// Runs a scenario and records an issue if it fails.
   private func play(_ text: String, location: SourceLocation = #_sourceLocation) throws -> Run {
-    var runner = ScenarioRunner(explaining: try Scenario.parse(text, file: "scenario"), file: "scenario")
+    var runner = ScenarioRunner(explaining: try Scenario.parse(text, file: "scenario", rules: .current), file: "scenario")
     if case .failed(let failure) = runner.runToEnd() {
       Issue.record("\(runner.output.suffix(15).joined(separator: "\n"))\n\(failure)", sourceLocation: location)
     }

@@ -7,7 +7,8 @@ import Testing
 @Suite("A paused application") struct HeldApplicationTests {
   private func play(_ lines: [String], _ settings: String = "nodes=3 fast slow-disks") throws -> Run {
     var runner = ScenarioRunner(
-      scenario: try Scenario.parse((["cluster \(settings)"] + lines).joined(separator: "\n"), file: "scenario"), file: "scenario")
+      scenario: try Scenario.parse((["cluster \(settings)"] + lines).joined(separator: "\n"), file: "scenario", rules: .current),
+      file: "scenario")
     let outcome = runner.runToEnd()
     guard case .passed = outcome else {
       Issue.record("\(runner.output.suffix(5)) \(outcome)")

@@ -3,12 +3,13 @@ import Raft
 import RandomSchedules
 import Runs
 import Simulation
+import TestSupport
 import Testing
 
 @Suite("Reads under both kinds of lease") struct LeaseReadTests {
   /// Cuts S1 off after `offset` ticks, lets time pass with the commands in `waiting`, writes at a successor, and reads at S1.
   private func readAtOldLeader(_ settings: String, offset: Int = 1, waiting: [String] = ["tick 10"]) throws -> Run {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 seed=5 \(settings)"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 seed=5 \(settings)", rules: .current))
     let start = ["campaign 1", "put 1 k old"] + Array(repeating: "tick", count: offset) + ["partition 1 | 2 3"]
     for line in start + waiting + ["campaign 2", "put 2 k new", "read 1 k"] {
       try run.perform(line: line)
@@ -37,9 +38,9 @@ import Testing
   }
 
   @Test("The setting turns check-quorum on, and is written beside tuned") func clusterLine() throws {
-    let settings = try ScenarioSettings.parse("cluster timed-leases tuned")
-    #expect(ScenarioSettings.text(of: settings) == "cluster nodes=5 seed=1 fast checkquorum tuned timed-leases")
-    #expect(throws: CommandSyntaxError.self) { try ScenarioSettings.parse("cluster checkquorum off timed-leases") }
+    let settings = try ScenarioSettings.parse("cluster timed-leases tuned", rules: .current)
+    #expect(ScenarioSettings.text(of: settings) == "cluster nodes=5 seed=1 fast checkquorum tuned timed-leases".withCurrentRules)
+    #expect(throws: CommandSyntaxError.self) { try ScenarioSettings.parse("cluster checkquorum off timed-leases", rules: .current) }
   }
 
   private func failure(seed: UInt64, mutants: [Mutant] = []) -> ScheduleFailure? {

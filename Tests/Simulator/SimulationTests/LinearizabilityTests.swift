@@ -144,7 +144,7 @@ import Testing
   }
 
   private func play(_ text: String) throws -> Run {
-    var runner = ScenarioRunner(explaining: try Scenario.parse(text, file: "scenario"), file: "scenario")
+    var runner = ScenarioRunner(explaining: try Scenario.parse(text, file: "scenario", rules: .current), file: "scenario")
     if case .failed(let failure) = runner.runToEnd() { Issue.record("\(runner.output.suffix(9).joined(separator: "\n"))\n\(failure)") }
     return runner.run
   }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("A leader that has votes but no payload") struct MissingPayloadTests {
   @Test("is not reported as blocked by the size limit, and commits once a voter sends the payload") func waits() throws {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 votes-by-id"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 votes-by-id", rules: .current))
     for line in ["campaign 1", "settle", "propose 2 x", "drop 2>1 MsgFastProp"] { try run.perform(line: line) }
     var cluster = run.cluster
     var counted: [CountedIndex] = []

@@ -20,7 +20,8 @@ import Testing
     #expect(try #require(Mutant.named("CUTENTRIESDROPPED")).name == "M4")
     #expect(try #require(Mutant.named("severalVotesInTerm")).name == "severalVotesInTerm")
     #expect(Set(Mutant.all.map { $0.name.lowercased() }).count == Mutant.all.count)
-    let scenario = try Scenario.parse("cluster nodes=3 seed=1 break=slotOverwritten,M2,severalVotesInTerm\n", file: "names")
+    let scenario = try Scenario.parse(
+      "cluster nodes=3 seed=1 break=slotOverwritten,M2,severalVotesInTerm\n", file: "names", rules: .current)
     #expect(scenario.settings.mutants.map(\.name) == ["M9", "M2", "severalVotesInTerm"])
   }
 

@@ -50,8 +50,9 @@ import Testing
   }
 
   @Test("With leads-when-removed it keeps leading, as in etcd/raft") func leadsWhenRemoved() throws {
-    let scenario = try Scenario.parse("cluster nodes=3 seed=2 fast leads-when-removed\ncampaign 1\nsettle\nremove 1\n", file: "f")
-    #expect(scenario.settings.leadsWhenRemoved && scenario.settings.line.hasSuffix(" leads-when-removed"))
+    let scenario = try Scenario.parse(
+      "cluster nodes=3 seed=2 fast leads-when-removed\ncampaign 1\nsettle\nremove 1\n", file: "f", rules: .current)
+    #expect(scenario.settings.leadsWhenRemoved && scenario.settings.line.contains(" leads-when-removed "))
     var run = try run(scenario.settings, "campaign 1\nsettle\nremove 1")
     for _ in 0..<9 { _ = try? run.perform(line: "deliver all") }
     #expect(run.cluster.leader == 1 && run.cluster.node(1)?.confState.voters == [2, 3])

@@ -20,7 +20,7 @@ import Testing
       deliver 3>1 MsgAppResp
       expect committed 2 x
       """
-    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "committed"), file: "committed")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "committed", rules: .current), file: "committed")
     guard case .passed = runner.runToEnd() else {
       Issue.record("\(String(describing: runner.outcome))")
       return runner.run

@@ -20,7 +20,7 @@ import Testing
   ]
 
   private func attempt(_ text: String, _ commands: String = "") throws -> (exercise: Exercise, run: Run) {
-    let playback = try LessonPlayback(Lesson.parse(BuiltInLesson.named(text)?.text ?? text, file: "l"), file: "l")
+    let playback = try LessonPlayback(Lesson.parse(BuiltInLesson.named(text)?.text ?? text, file: "l", rules: .current), file: "l")
     var run = playback.run
     run.fork()
     for line in commands.split(separator: "; ") { try run.perform(line: String(line)) }

@@ -7,7 +7,9 @@ import Testing
 @Suite("Exercises") struct ExerciseTests {
   private static let head = "# T\nteaches x\ncluster nodes=3 classic\npage P\ncampaign 1\nsettle\n| Make S3 the leader.\n"
 
-  private func play(_ task: String) throws -> LessonPlayback { try LessonPlayback(Lesson.parse(Self.head + task, file: "l"), file: "l") }
+  private func play(_ task: String) throws -> LessonPlayback {
+    try LessonPlayback(Lesson.parse(Self.head + task, file: "l", rules: .current), file: "l")
+  }
 
   @Test(
     "A built-in exercise is solved by its solution, and by the commands of its last hint",
@@ -29,7 +31,7 @@ import Testing
   @Test("A hand-in of release 0.9 solves a task under the recommended settings of its time") func earlierHandIn() throws {
     let opening = "campaign 1\nsettle\ncontend 2 x 3 y\nsettle"
     let lesson = "# T\nteaches x\ncluster nodes=5 recommended\npage P\n\(opening)\n| Elect S3.\ngoal leader 3"
-    let playback = try LessonPlayback(Lesson.parse(lesson, file: "l"), file: "l")
+    let playback = try LessonPlayback(Lesson.parse(lesson, file: "l", rules: .current), file: "l")
     let token = try SourceTree.text("Tests/Compatibility/38823c13/recommended.token")
     let attempt = try ShareToken.open(token).run
     #expect(attempt.settings != playback.run.settings)
@@ -58,18 +60,20 @@ import Testing
     ("campaign 1\nsettle\ndeliver 99", .unusable),
   ])
   func grading(attempt: String, result: Grade.Result) throws {
-    let scenario = try Scenario.parse("cluster nodes=3 classic\n" + attempt, file: "a")
+    let scenario = try Scenario.parse("cluster nodes=3 classic\n" + attempt, file: "a", rules: .current)
     #expect(try play("goal leader 3\nallow campaign settle").grade(scenario, pages: [1]).result == result)
   }
 
   @Test func goalsMustHoldTogether() throws {
-    let scenario = try Scenario.parse("cluster nodes=3 classic\ncampaign 1\nsettle\ncrash 2\nrestart 2\ncampaign 3\nsettle", file: "a")
+    let scenario = try Scenario.parse(
+      "cluster nodes=3 classic\ncampaign 1\nsettle\ncrash 2\nrestart 2\ncampaign 3\nsettle", file: "a", rules: .current)
     #expect(try play("goal leader 3\ngoal down 2").grade(scenario, pages: [1]).result == .goalMissed)
   }
 
   @Test func aLaterPageContinuesFromTheStateBeforeTheTask() throws {
     let playback = try play("goal leader 3\nsolution\ncampaign 3\nsettle\nend\npage Q\ncrash 3\n| {S1|leader} leads.\ngoal committed any x")
-    let attempt = try Scenario.parse("cluster nodes=3 classic\ncampaign 1\nsettle\ncrash 3\npropose 1 x\nsettle", file: "a")
+    let attempt = try Scenario.parse(
+      "cluster nodes=3 classic\ncampaign 1\nsettle\ncrash 3\npropose 1 x\nsettle", file: "a", rules: .current)
     #expect(playback.exercisePages == [1, 2])
     #expect(playback.grade(attempt, pages: [1, 2]).page == 2 && playback.grade(attempt, pages: [1]).result == .goalMissed)
   }

@@ -22,7 +22,7 @@ import Testing
     """
 
   private func run(_ text: String) throws -> Run {
-    let scenario = try Scenario.parse(text, file: "g")
+    let scenario = try Scenario.parse(text, file: "g", rules: .current)
     #expect(scenario.warnings == [])
     var runner = ScenarioRunner(scenario: scenario, file: "g")
     if case .failed(let failure) = runner.runToEnd() { throw failure }
@@ -46,7 +46,7 @@ import Testing
   func notation(typed: String, log: String) throws {
     let run = try run("cluster nodes=1\ngiven log 1 \(typed)")
     #expect(run.cluster.logText(of: run.cluster.nodes[0]) == log)
-    #expect(try Scenario.parse(run.journalText(), file: "saved").settings == run.settings)
+    #expect(try Scenario.parse(run.journalText(), file: "saved", rules: .current).settings == run.settings)
   }
 
   @Test(arguments: [
@@ -62,7 +62,7 @@ import Testing
     ("campaign 1\ngiven term 1 1", 3, "too late"), ("given lgo 1 t1", 2, "did you mean \"log\""),
   ])
   func refused(lines: String, line: Int, reason: String) {
-    let error = #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3\n" + lines, file: "g") }
+    let error = #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3\n" + lines, file: "g", rules: .current) }
     #expect(error?.line == line && error?.description.contains(reason) == true, "\(error?.description ?? "")")
   }
 

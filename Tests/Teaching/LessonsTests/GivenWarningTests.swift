@@ -9,7 +9,7 @@ import Testing
   private static let unelectable = "given log 1 t1 t1; given log 2 t1 t1; given log 3 t1 t2"
 
   private func scenario(_ lines: String, cluster: String = "nodes=3 classic") throws -> Scenario {
-    try Scenario.parse("cluster \(cluster); \(lines)".replacing("; ", with: "\n"), file: "given")
+    try Scenario.parse("cluster \(cluster); \(lines)".replacing("; ", with: "\n"), file: "given", rules: .current)
   }
 
   @Test("A file and its token still open, with a warning at the line of the impossible term") func warning() throws {

@@ -28,7 +28,7 @@ import TextFormats
   private let tokens: [String: String]
 
   init() throws {
-    playback = try LessonPlayback(Lesson.parse(Self.lesson, file: "l"), file: "l")
+    playback = try LessonPlayback(Lesson.parse(Self.lesson, file: "l", rules: .current), file: "l")
     let settings = playback.lesson.settings
     let moves = ["$1": "campaign 3,settle", "$2": "campaign 1,settle,propose 1 x,settle", "$W": "campaign 2,settle"]
     tokens = try moves.mapValues { lines in

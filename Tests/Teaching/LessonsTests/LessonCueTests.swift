@@ -6,7 +6,7 @@ import Testing
 @Suite("Lessons choose a pane and highlight nodes, entries and messages") struct LessonCueTests {
   private func play(_ body: String) throws -> LessonPlayback {
     let text = "# T\nteaches t\ncluster nodes=3 fast\npage P\ncampaign 1\nsettle\npropose 2 x\nexpect leader 1\n" + body
-    return try LessonPlayback(Lesson.parse(text, file: "l"), file: "l")
+    return try LessonPlayback(Lesson.parse(text, file: "l", rules: .current), file: "l")
   }
 
   @Test("A pane choice lasts until the end of the page, and a highlight for one paragraph") func scope() throws {

@@ -33,7 +33,7 @@ import Testing
       ("Raft was published in 2014.", "2014"),
     ])
   func doubtful(sentence: String, problem: String) throws {
-    let lesson = try Lesson.parse(lesson(sentence), file: "l.lesson")
+    let lesson = try Lesson.parse(lesson(sentence), file: "l.lesson", rules: .current)
     #expect(try LessonPlayback(lesson, file: "l.lesson").proseWarnings.isEmpty)
     let warnings = try LessonPlayback(lesson, file: "l.lesson", checksProse: true).proseWarnings
     #expect(warnings.map(\.line) == [10] && warnings.first?.message.contains(problem) == true, "\(warnings)")
@@ -48,6 +48,8 @@ import Testing
       "With {5|voters} nodes 5 copies are the most.",
     ])
   func accepted(sentence: String) throws {
-    #expect(try LessonPlayback(Lesson.parse(lesson(sentence), file: "l.lesson"), file: "l.lesson", checksProse: true).proseWarnings == [])
+    #expect(
+      try LessonPlayback(Lesson.parse(lesson(sentence), file: "l.lesson", rules: .current), file: "l.lesson", checksProse: true)
+        .proseWarnings == [])
   }
 }

@@ -8,7 +8,7 @@ import Testing
 @Suite("What a lesson writes on the cluster") struct LessonReadoutTests {
   private func play(_ settings: String, _ body: String) throws -> LessonPlayback {
     let opening = "# T\nteaches t\ncluster nodes=3 \(settings)\npage P\ncampaign 1\nsettle\nexpect leader 1\n"
-    return try LessonPlayback(Lesson.parse(opening + body.replacing("; ", with: "\n"), file: "l"), file: "l")
+    return try LessonPlayback(Lesson.parse(opening + body.replacing("; ", with: "\n"), file: "l", rules: .current), file: "l")
   }
 
   private func lines(_ settings: String, _ body: String) throws -> [String] {

@@ -7,7 +7,7 @@ import Testing
 @Suite("What a lesson puts on the stage") struct LessonStageTests {
   private func play(_ body: String) throws -> LessonPlayback {
     let text = "# T\nteaches t\ncluster nodes=3 classic\npage P\ncampaign 1\nsettle\nexpect leader 1\n" + body
-    return try LessonPlayback(Lesson.parse(text, file: "l"), file: "l", checksProse: true)
+    return try LessonPlayback(Lesson.parse(text, file: "l", rules: .current), file: "l", checksProse: true)
   }
 
   @Test(arguments: [

@@ -10,7 +10,7 @@ import Testing
   private static let names = BuiltInLesson.all.map(\.name)
 
   private func play(_ text: String) throws -> LessonPlayback {
-    try LessonPlayback(Lesson.parse(text, file: "l.lesson"), file: "l.lesson")
+    try LessonPlayback(Lesson.parse(text, file: "l.lesson", rules: .current), file: "l.lesson")
   }
 
   private func lines(of name: String) throws -> [String] {
@@ -229,7 +229,7 @@ import Testing
       ("# T\nteaches x\npage P\n| t\ncluster nodes=3\n| t", 5, "before the first page"),
     ])
   func notALesson(text: String, line: Int, expected: String) throws {
-    let error = #expect(throws: ScenarioError.self) { try Lesson.parse(text, file: "mine.lesson") }
+    let error = #expect(throws: ScenarioError.self) { try Lesson.parse(text, file: "mine.lesson", rules: .current) }
     let description = error?.description ?? ""
     #expect(description.hasPrefix("mine.lesson:\(line): "), "\(description)")
     #expect(description.contains(expected), "\(description)")

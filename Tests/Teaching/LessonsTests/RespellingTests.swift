@@ -80,7 +80,7 @@ private struct Respeller {
     let clean = try builtIn.scenario()
     for seed in 1...Seeds.count(usual: 12, sample: 2) {
       var respeller = Respeller(seed: seed)
-      let respelt = try Scenario.parse(try respeller.saved(builtIn.text), file: "\(name), seed \(seed)")
+      let respelt = try Scenario.parse(try respeller.saved(builtIn.text), file: "\(name), seed \(seed)", rules: .current)
       #expect(respelt.text == clean.text && respelt.steps.map(\.line) == clean.steps.map(\.line) && respelt.warnings == [], "seed \(seed)")
       guard seed == 1 else { continue }
       var (first, second) = (ScenarioRunner(scenario: clean, file: name), ScenarioRunner(scenario: respelt, file: name))
@@ -94,7 +94,8 @@ private struct Respeller {
     let clean = try LessonPlayback(try builtIn.lesson(), file: name)
     for seed in 1...Seeds.count(usual: 3, sample: 1) {
       var respeller = Respeller(seed: seed)
-      let respelt = try LessonPlayback(try Lesson.parse(try respeller.saved(builtIn.text), file: "\(name), seed \(seed)"), file: name)
+      let respelt = try LessonPlayback(
+        try Lesson.parse(try respeller.saved(builtIn.text), file: "\(name), seed \(seed)", rules: .current), file: name)
       #expect(respelt.run.journalText() == clean.run.journalText() && respelt.claimCount == clean.claimCount, "seed \(seed)")
       #expect(respelt.stops.map(\.paragraphs) == clean.stops.map(\.paragraphs), "seed \(seed)")
       #expect(respelt.stops.map(\.question) == clean.stops.map(\.question) && respelt.stops.map(\.title) == clean.stops.map(\.title))
@@ -102,11 +103,12 @@ private struct Respeller {
   }
 
   private func play(_ body: String) throws -> LessonPlayback {
-    try LessonPlayback(try Lesson.parse("# T\nteaches x\ncluster nodes=3\npage P\ncampaign 1\nsettle\n" + body, file: "l"), file: "l")
+    try LessonPlayback(
+      try Lesson.parse("# T\nteaches x\ncluster nodes=3\npage P\ncampaign 1\nsettle\n" + body, file: "l", rules: .current), file: "l")
   }
 
   @Test func aQuotedLessonIsRead() throws {
-    let lesson = try Lesson.parse("> # T\n> teaches x\n>\n> > page P\n> campaign 1\n> | {S1|leader} leads.", file: "l")
+    let lesson = try Lesson.parse("> # T\n> teaches x\n>\n> > page P\n> campaign 1\n> | {S1|leader} leads.", file: "l", rules: .current)
     #expect(lesson.title == "T" && lesson.pages.map(\.title) == ["P"] && lesson.pages[0].items.count == 2)
   }
 
@@ -157,7 +159,8 @@ private struct Respeller {
       var run = Run(settings: ClusterSettings(nodeCount: 1))
       run.apply(.put(node: 1, key: value, value: value))
       var runner = ScenarioRunner(
-        scenario: try Scenario.parse(try SourceText.decode(Array(run.journalText(title: value).utf8)), file: "f"), file: "f")
+        scenario: try Scenario.parse(try SourceText.decode(Array(run.journalText(title: value).utf8)), file: "f", rules: .current),
+        file: "f")
       runner.runToEnd()
       for reopened in [runner.run, try ShareToken.open(try ShareToken(run).text).run] {
         guard reopened.eventCount == 1, case .put(_, let key, let stored)? = reopened.input(of: 1) else {
@@ -168,7 +171,7 @@ private struct Respeller {
 
       let word = dice.one(of: Self.awkward) + dice.one(of: Self.awkward)
       let text = "#\(word)\nteaches \(word)\npage \(word)\n|\(word){\(word)|index \(word)}\(word)\n? voters:\(word)\n-\(word)\n+\(word)\n|x"
-      let lesson = try Lesson.parse(text, file: "l")
+      let lesson = try Lesson.parse(text, file: "l", rules: .current)
       guard case .paragraph(let paragraph) = lesson.pages[0].items[0], case .question(let question) = lesson.pages[0].items[1],
         case .cluster(.index(let asked))? = paragraph.spans.compactMap(\.claim).first
       else { throw CommandFailure(.expectation, "seed \(seed) lost a line") }

@@ -67,7 +67,7 @@ import Testing
   }
 
   private func ledCluster(_ settings: String) throws -> Cluster {
-    var cluster = Cluster(settings: try ScenarioSettings.parse("cluster \(settings)"))
+    var cluster = Cluster(settings: try ScenarioSettings.parse("cluster \(settings)", rules: .current))
     cluster.apply(.campaign(1))
     while !cluster.isSettled { cluster.apply(cluster.nextDueInput) }
     return cluster

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A race gives credit to the mechanism") struct ModeRankingTests {
   private func report(_ cluster: String, _ commands: String) throws -> RaceReport {
-    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster))
+    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster, rules: .current))
     for line in ["campaign 1"] + commands.split(separator: "; ") { try run.perform(line: String(line)) }
     var script = RepeatableRace(replaying: run)
     script.jumpToEnd()
@@ -33,7 +33,7 @@ import Testing
   @Test func theRecommendedSettingsWinACollisionThatThePapersRulesLose() throws {
     let report = try report("seed=32 fast", "settle; contend 4 x 3 y; settle")
     #expect(report.headline.hasPrefix("Over 2 requests, classic Raft wins: "))
-    #expect(report.details[0].contains("beat both") && report.details[1].hasSuffix(" the fast track adds nothing."), "\(report.detail)")
+    #expect(report.details[0].contains("beat both") && report.details[1].hasSuffix(" may be chance."), "\(report.detail)")
     let ranking = try #require(report.ranking)
     #expect(ranking.mean(in: .paper) > ranking.mean(in: .classic))
   }

@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test("Direct commits answer after two delays, even before the leader commits") func direct() throws {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 jitter=0 tick=1s round-trips=20ms,200ms,200ms"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 jitter=0 tick=1s round-trips=20ms,200ms,200ms", rules: .current))
     for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try run.perform(line: line) }
     var script = RepeatableRace(replaying: run)
     script.settle()
@@ -65,7 +65,7 @@ import Testing
 
   @Test("An answer by votes is no fallback, even if the leader committed on acknowledgements") func answeredByVotes() throws {
     let trips = "70ms,70ms,120ms,155ms,100ms,200ms,200ms,140ms,260ms,115ms"
-    var race = Race(settings: try ScenarioSettings.parse("cluster direct jitter=0 tick=2s round-trips=\(trips)"))
+    var race = Race(settings: try ScenarioSettings.parse("cluster direct jitter=0 tick=2s round-trips=\(trips)", rules: .current))
     for line in ["campaign 1", "settle", "propose 2 x", "settle"] { try race.perform(line: line) }
     let result = try #require(race.rows.first).fast
     #expect(result.track == .classic && result.microsecondsAtProposer == 120_000 && result.fallBacks.isEmpty)

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("The sweep of a race") struct SweepTests {
   private func sweep(_ axis: Sweep.Axis, cluster: String, commands: [String] = []) throws -> Sweep {
-    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster))
+    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster, rules: .current))
     for line in ["campaign 2", "settle"] + commands { try run.perform(line: line) }
     var sweep = Sweep(SweepCluster(run, options: RaceOptions(for: run.settings)), by: axis)
     sweep.complete()

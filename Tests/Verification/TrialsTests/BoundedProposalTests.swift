@@ -11,7 +11,7 @@ import Trials
 
   /// Runs a story. The first proposal of a yielding node goes through the leader, so every story makes a warm-up proposal.
   private func run(_ settings: String, _ lines: String) throws -> Run {
-    var run = Run(settings: try ScenarioSettings.parse("cluster \(settings)"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster \(settings)", rules: .current))
     for line in "campaign 1; settle; \(lines)".split(separator: "; ") { try run.perform(line: String(line)) }
     return run
   }

@@ -8,7 +8,7 @@ import Trials
 
 @Suite("R19: nothing is applied before its term is durable") struct DurableTermTests {
   private func run(_ text: String, mutants: [Mutant] = []) throws -> Run {
-    var scenario = try Scenario.parse(text, file: "R19")
+    var scenario = try Scenario.parse(text, file: "R19", rules: .current)
     scenario.settings.mutants = mutants
     var run = Run(settings: scenario.settings)
     for step in scenario.steps { _ = try? run.perform(step.command) }

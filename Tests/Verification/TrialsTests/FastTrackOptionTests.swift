@@ -21,14 +21,17 @@ import Trials
     Stall(testDescription: "removed", lines: "remove 3; settle; propose 3 x"),
     Stall(testDescription: "removed without knowing", lines: "block 1>3 MsgApp; remove 3; settle; propose 3 x"),
     Stall(testDescription: "lagging", lines: "block 1>3 MsgApp; propose 1 a; play until committed any a; propose 3 x"),
-    Stall(testDescription: "skips an index", settings: "yields", lines: "propose 2 lost; drop all; propose 2 w; settle; propose 2 x"),
+    // `settle` would wait until the lost forward has been sent again.
+    Stall(
+      testDescription: "skips an index", settings: "yields",
+      lines: "propose 2 lost; drop all; propose 2 w; \(String(repeating: "deliver all; ", count: 5))propose 2 x"),
     Stall(testDescription: "reaches only the leader", lines: "cut 2-3; crash 3; block 2>1 MsgFastVote; propose 2 x"),
     Stall(testDescription: "holds a dead node's slot", lines: "propose 2 d; deliver 2>3 MsgFastProp; crash 2; drop all; propose 3 x"),
   ]
 
   /// The simulated milliseconds until `x` commits, or nil if that takes more than an election timeout.
   private func latency(_ stall: Stall, _ words: String) throws -> UInt64? {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 fast \(stall.settings) \(words)"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 fast \(stall.settings) \(words)", rules: .current))
     for line in "campaign 1; settle; \(stall.lines)".split(separator: "; ") { try run.perform(line: String(line)) }
     let start = run.cluster.time
     while run.cluster.time - start < 1_000_000 {
@@ -52,8 +55,8 @@ import Trials
       (" eager avoid-stalls votes-by-id merge-messages", Self.unbounded), (" tuned", .tuned),
       (" bound-proposals", OptionalSettings([.boundProposals])),
     ] {
-      let line = "cluster nodes=3 seed=1 fast" + words
-      let settings = try ScenarioSettings.parse(line)
+      let line = "cluster nodes=3 seed=1 fast\(words)".withCurrentRules
+      let settings = try ScenarioSettings.parse(line, rules: .current)
       #expect(settings.options == options && ScenarioSettings.text(of: settings) == line)
     }
   }
@@ -86,7 +89,8 @@ import Trials
   @Test("Without stall avoidance the differential check fails, and the scenario that it saves replays") func differentialFails() throws {
     let trials = (UInt64(1)...60).lazy.map { DifferentialTrial(seed: $0, nodeCount: 3, options: OptionalSettings([.eager])) }
     let failed = try #require(trials.first { if case .stalled = $0.failure { true } else { false } })
-    var runner = ScenarioRunner(scenario: try Scenario.parse(failed.scenarioText(title: "Stalled"), file: "stalled"), file: "stalled")
+    var runner = ScenarioRunner(
+      scenario: try Scenario.parse(failed.scenarioText(title: "Stalled"), file: "stalled", rules: .current), file: "stalled")
     guard case .passed = runner.runToEnd() else {
       Issue.record("\(String(describing: runner.outcome))")
       return

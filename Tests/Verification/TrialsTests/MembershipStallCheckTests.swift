@@ -57,7 +57,7 @@ import Trials
       (snapshotWaitsForCommit, "outgrownSnapshotRejected"),
     ])
   func stall(text: String, mutant: String) throws {
-    let scenario = try Scenario.parse(text, file: "stall")
+    let scenario = try Scenario.parse(text, file: "stall", rules: .current)
     #expect(passes(scenario))
     var withoutSetting = scenario
     withoutSetting.settings.options[.avoidMembershipStalls] = false
@@ -69,7 +69,7 @@ import Trials
 
   @Test("With the setting, a membership change takes no snapshot by itself", arguments: [false, true])
   func snapshotsOnRequest(avoidsStalls: Bool) throws {
-    var settings = try ScenarioSettings.parse("cluster nodes=3 recommended")
+    var settings = try ScenarioSettings.parse("cluster nodes=3 recommended", rules: .current)
     settings.options[.avoidMembershipStalls] = avoidsStalls
     var run = Run(settings: settings)
     for line in ["campaign 1", "settle", "compact 1", "remove 3", "settle"] { try run.perform(line: line) }

@@ -11,7 +11,7 @@ import Trials
   /// of that commit. Then S7 sends S2 its own entry for the same index.
   private func deposedLeaderMeetsOlderNode(_ words: String) throws -> Cluster {
     let line = "cluster nodes=7 prevote share-commit avoid-membership-stalls message=0 \(words)"
-    var cluster = Cluster(settings: try ScenarioSettings.parse(line))
+    var cluster = Cluster(settings: try ScenarioSettings.parse(line, rules: .current))
     cluster.apply(.configure(2, NodeSetting(.avoidMembershipStalls, 0)))
     cluster.crashAndRestart(2)
     cluster.apply(.campaign(1), among: [1, 2, 3, 4, 5, 6, 7])
@@ -28,10 +28,12 @@ import Trials
 
   @Test("A node with rule E8 alone acknowledges only entries that it has", arguments: ["fast", "classic"])
   func olderNode(track: String) throws {
-    let sound = try deposedLeaderMeetsOlderNode(track)
-    #expect(sound.falseMatch == nil)
-    #expect(sound.violations == [])
-    let broken = try deposedLeaderMeetsOlderNode("\(track) break=grantedCommitNotHidden")
+    for sound in try [track, "\(track) rules=0.12"].map(deposedLeaderMeetsOlderNode) {
+      #expect(sound.falseMatch == nil)
+      #expect(sound.violations == [])
+    }
+    // Only the rules up to 0.12 hide the commit index, for the sake of nodes of 0.6.
+    let broken = try deposedLeaderMeetsOlderNode("\(track) rules=0.12 break=grantedCommitNotHidden")
     #expect(broken.falseMatch == .falseMatch(leader: 7, follower: 2, index: 2, event: broken.eventCount))
   }
 
@@ -62,7 +64,7 @@ import Trials
   @Test("A mixed seed of the soak replays from its scenario and from its token") func saved() throws {
     let seeds = (UInt64(4)...15).lazy.map { SoakSeed(seed: $0, eventCount: 100, isRecommended: true) }
     let seed = try #require(seeds.first { Set($0.schedule.cluster.nodes.map(\.ownSettings)).count > 2 })
-    var runner = ScenarioRunner(scenario: try Scenario.parse(seed.scenarioText(), file: "seed"), file: "seed")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(seed.scenarioText(), file: "seed", rules: .current), file: "seed")
     runner.runToEnd()
     let shared = try ShareToken.open(ShareToken(runner.run).text).run
     #expect(shared.cluster.nodes.map(\.ownSettings) == seed.schedule.cluster.nodes.map(\.ownSettings))

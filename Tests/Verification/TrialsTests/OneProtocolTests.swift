@@ -3,6 +3,7 @@ import Raft
 import RandomSchedules
 import Runs
 import Simulation
+import TestSupport
 import Testing
 import Trials
 
@@ -16,11 +17,13 @@ import Trials
     try #require(Cluster(settings: settings).running(1)?.replica.config)
   }
 
-  private func rules(ofScenario text: String) throws -> Legacy { try config(in: Scenario.parse(text, file: "test").settings).rules.legacy }
+  private func rules(ofScenario text: String) throws -> Legacy {
+    try config(in: Scenario.parse(text, file: "test", rules: .ofUnmarkedFiles).settings).rules.legacy
+  }
 
   @Test("A simulated node has the library's configuration", arguments: ["recommended", "rules=0.10 recommended"])
   func simulated(words: String) throws {
-    let simulated = try config(in: ScenarioSettings.parse("cluster nodes=3 " + words))
+    let simulated = try config(in: ScenarioSettings.parse("cluster nodes=3 " + words, rules: .current))
     var recommended = Config.recommended(id: 1)
     recommended.seed = simulated.seed
     recommended.recordsDecisions = simulated.recordsDecisions
@@ -29,7 +32,7 @@ import Trials
 
   @Test("The word recommended is stored as the settings that it stands for") func word() throws {
     let words = "fast prevote checkquorum yields tuned direct share-commit avoid-membership-stalls move-losers avoid-delays keep-timer"
-    #expect(try ScenarioSettings.parse("cluster nodes=3 recommended").line == "cluster nodes=3 seed=1 \(words) rules=0.14")
+    #expect(try ScenarioSettings.parse("cluster nodes=3 recommended", rules: .current).line == "cluster nodes=3 seed=1 \(words) rules=0.14")
   }
 
   @Test("The explorer's nodes have the library's rules") func explorer() throws {
@@ -55,22 +58,31 @@ import Trials
   }
 
   @Test("Only a stored run has the rules of an earlier release") func storedRuns() throws {
-    #expect(try config(in: ScenarioSettings.parse("cluster rules=0.10").forNewCluster()).rules.legacy == Legacy())
+    #expect(try config(in: ScenarioSettings.parse("cluster rules=0.10", rules: .current).forNewCluster()).rules.legacy == Legacy())
     #expect(try rules(ofScenario: "cluster nodes=3\ncampaign 1\n") == Legacy(release: .release11))
     #expect(try rules(ofScenario: "cluster nodes=3\ncampaign 1\n# The run was saved here.\n") == Legacy(release: .release10))
+    #expect(try rules(ofScenario: "given logs 1 | 1 | 1\n") == Legacy(release: .release13))
+    #expect(try rules(ofScenario: "given logs 1 | 1 | 1\n# The run was saved here.\n") == Legacy(release: .release13))
     #expect(try rules(ofScenario: "# Unsaved session\ncluster nodes=3\ncampaign 1\n") == Legacy(release: .release10))
     #expect(WorkLog.run(from: "cluster nodes=3 seed=1 fast\n", lesson: nil)?.settings.rules == .release10)
     #expect(WorkLog.rules(ofWorkIn: "cluster nodes=3 rules=0.11\n+ 0 0\n") == .release11)
     #expect(WorkLog.rules(ofWorkIn: "cluster nodes=3 rules=0.11\n") == nil)
   }
 
-  @Test("Every way of storing a run keeps its rules", arguments: [Release.release10, .release11, .release12, .current])
+  @Test("A story in code has the rules that it asks for", arguments: ["", "cluster nodes=3\n", "given logs 1 | 1 | 1\n"])
+  func stories(start: String) throws {
+    #expect(try Scenario.parse(start + "campaign 1\n", file: "test", rules: .current).settings.rules == .current)
+    #expect(try rules(ofScenario: (start + "campaign 1\n").withCurrentRules) == Legacy())
+  }
+
+  @Test("Every way of storing a run keeps its rules", arguments: [Release.release10, .release11, .release12, .release13, .current])
   func roundTrips(release: Release) throws {
     var settings = ClusterSettings(nodeCount: 3)
     settings.rules = release
     var run = Run(settings: settings)
     for line in ["campaign 1", "settle", "propose 2 x", "step 3"] { try run.perform(line: line) }
-    #expect(try Scenario.parse(run.sessionText(), file: "saved").settings == settings)
+    #expect(try Scenario.parse(run.sessionText(), file: "saved", rules: .ofUnmarkedFiles).settings == settings)
+    #expect(try Scenario.parse(run.journalText(), file: "saved", rules: .ofUnmarkedFiles).settings == settings)
     #expect(try ShareToken.open(ShareToken(run).text).run.settings == settings)
     #expect(WorkLog.run(from: WorkLog(settings: settings, known: 0).firstLine, lesson: nil)?.settings == settings)
   }

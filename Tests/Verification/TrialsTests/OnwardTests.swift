@@ -11,7 +11,7 @@ struct OnwardTests {
   /// is true.
   private func run(_ name: String, eventsBefore count: Int, isBroken: Bool = true) throws -> Run {
     let builtIn = try #require(BuiltInScenario.named(name))
-    let scenario = try Scenario.parse(builtIn.text, file: name)
+    let scenario = try Scenario.parse(builtIn.text, file: name, rules: .current)
     var run = Run(settings: scenario.settings)
     for step in scenario.steps { _ = try? run.perform(step.command) }
     let event = try #require(run.cluster.violations.first?.event)
@@ -61,7 +61,7 @@ struct OnwardTests {
   @Test("With slow disks and crashes at any time, no violation is found", arguments: ["break-m26", "break-m26-fast"])
   func findsNothingAtSlowDisks(name: String) throws {
     let builtIn = try #require(BuiltInScenario.named(name))
-    let scenario = try Scenario.parse(builtIn.text, file: name)
+    let scenario = try Scenario.parse(builtIn.text, file: name, rules: .current)
     var settings = scenario.settings
     settings.mutants = []
     var run = Run(settings: settings)

@@ -8,7 +8,7 @@ import Trials
 /// Each story also runs with `tuned` alone, which must replay as it did in 0.4.
 @Suite("A bounded proposal ends neither early nor late (E7)") struct ProposalEndingTests {
   private func run(_ settings: String, _ lines: String) throws -> Cluster {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 \(settings)"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 \(settings)", rules: .current))
     for line in "campaign 1; settle; \(lines)".split(separator: "; ") { try run.perform(line: String(line)) }
     #expect(run.cluster.violations.isEmpty)
     return run.cluster
@@ -35,7 +35,8 @@ import Trials
   func loser(faults: String) throws {
     let lines = "propose 1 a; propose 2 x; \(faults); settle"
     #expect(try commitCount("tuned direct", lines) == 1)
-    #expect(try commitCount("tuned", lines) == 0)
+    // Since 0.13, a forward that the leader drops during a transfer is sent again.
+    #expect(try commitCount("tuned rules=0.12", lines) == 0)
   }
 
   @Test("A rejection from one follower's compacted log does not end a proposal") func compactedFollower() throws {
@@ -70,7 +71,7 @@ import Trials
   }
 
   @Test("A copy from a later term does not make a proposer forget its former leader") func laterTerm() throws {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 prevote checkquorum tuned direct"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 prevote checkquorum tuned direct", rules: .current))
     let lines = "campaign 1; settle; cut 3>2; transfer 3; play until committed 2 no-op at 1; propose 2 x; propose 2 y; play 500"
     for line in lines.split(separator: "; ") { try run.perform(line: String(line)) }
     #expect(run.cluster.commits.records.count { $0.tag == "x" } == 1)

@@ -55,7 +55,7 @@ import Trials
   func savedSchedule(seed: UInt64) throws {
     var schedule = RandomSchedule(seed: seed)
     schedule.run(eventCount: 300)
-    let scenario = try Scenario.parse(schedule.scenarioText(title: "Seed \(seed)"), file: "saved")
+    let scenario = try Scenario.parse(schedule.scenarioText(title: "Seed \(seed)"), file: "saved", rules: .current)
     var runner = ScenarioRunner(scenario: scenario, file: "saved")
     guard case .passed = runner.runToEnd() else {
       Issue.record("\(String(describing: runner.outcome))")
@@ -83,7 +83,7 @@ import Trials
     // Any randomly chosen settings must round-trip through a scenario file.
     for drawn in settings {
       let text = RandomSchedule(seed: drawn.seed).scenarioText(title: "Seed \(drawn.seed)")
-      #expect((try? Scenario.parse(text, file: "f"))?.settings == drawn)
+      #expect((try? Scenario.parse(text, file: "f", rules: .current))?.settings == drawn)
     }
   }
 

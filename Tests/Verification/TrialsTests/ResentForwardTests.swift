@@ -7,7 +7,7 @@ import Trials
 
 @Suite("E13: resending a forward") struct ResentForwardTests {
   private func run(_ lines: String, breaking mutants: [String] = []) throws -> Run {
-    var settings = try ScenarioSettings.parse("cluster nodes=3 fast rules=0.14")
+    var settings = try ScenarioSettings.parse("cluster nodes=3 fast", rules: .current)
     settings.mutants = Mutant.all(named: mutants)
     var run = Run(settings: settings)
     for line in ("campaign 1; settle; fast off; propose 2 x; " + lines).split(separator: "; ") { try run.perform(line: String(line)) }

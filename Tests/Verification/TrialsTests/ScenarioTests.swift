@@ -18,7 +18,7 @@ struct ScenarioTests {
     explorer.explore(states: 100_000)
     let found = try #require(explorer.report.counterexample)
     let scenario = try #require(found.scenario(bounds: bounds, mutants: [mutant], title: name, searchingStates: 100_000))
-    let reread = try Scenario.parse(scenario.text, file: name)
+    let reread = try Scenario.parse(scenario.text, file: name, rules: .current)
     #expect(reread.settings.mutants == [mutant])
     var runner = ScenarioRunner(scenario: reread, file: name)
     guard case .passed = runner.runToEnd() else {
@@ -59,7 +59,7 @@ struct SoakTests {
       (firstSeed...1000).lazy.map { SoakSeed(seed: $0, eventCount: 300, nodeCount: 4, mutants: [mutant]) }.first {
         if case .violation = $0.failure { true } else { false }
       })
-    let scenario = try Scenario.parse(failing.scenarioText(), file: "shrunk")
+    let scenario = try Scenario.parse(failing.scenarioText(), file: "shrunk", rules: .current)
     #expect(scenario.steps.count < failing.eventCount)
     var runner = ScenarioRunner(scenario: scenario, file: "shrunk")
     guard case .passed = runner.runToEnd() else {

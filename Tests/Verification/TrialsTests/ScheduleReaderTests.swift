@@ -47,7 +47,7 @@ struct ScheduleReaderTests {
 
   @Test("A mutant that a search cannot expose is rejected, even if the scenario has no violation")
   func refused() throws {
-    let scenario = try Scenario.parse("# Nothing happens\ncluster nodes=3 break=M23\ncampaign 1\nsettle\n", file: "quiet")
+    let scenario = try Scenario.parse("# Nothing happens\ncluster nodes=3 break=M23\ncampaign 1\nsettle\n", file: "quiet", rules: .current)
     let refusal = #expect(throws: ScheduleReadingError.self) {
       try ScheduleReader.schedule(of: scenario, mutants: scenario.settings.mutants, bounds: .init(), file: "quiet", settingsLine: 2)
     }

@@ -50,7 +50,7 @@ struct SingleMessageTests {
       Explorer(bounds: bounds, mutants: [mutant], granularity: .singleMessages, prefix: found.schedule).report.counterexample == found)
     #expect(Explorer(bounds: bounds, granularity: .singleMessages, prefix: found.schedule).report.counterexample == nil)
     let scenario = try #require(found.messageScenario(bounds: bounds, mutants: [mutant], title: name, searchingStates: 20_000))
-    let reread = try Scenario.parse(scenario.text, file: name)
+    let reread = try Scenario.parse(scenario.text, file: name, rules: .current)
     var runner = ScenarioRunner(scenario: reread, file: name)
     guard case .passed = runner.runToEnd() else {
       Issue.record("\(runner.output.joined(separator: "\n"))")

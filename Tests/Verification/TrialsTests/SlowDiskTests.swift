@@ -68,7 +68,7 @@ struct SlowDiskTests {
     let scenario = try #require(found.scenario(bounds: bounds, mutants: Self.withoutRule, title: "Two lives"))
     let text = scenario.text
     for part in ["slow-disks", "\npersist ", "\ncrash 2", "\nrestart 2"] { #expect(text.contains(part), "\(part)") }
-    let reread = try Scenario.parse(text, file: "two-lives")
+    let reread = try Scenario.parse(text, file: "two-lives", rules: .current)
     var runner = ScenarioRunner(scenario: reread, file: "two-lives")
     guard case .passed = runner.runToEnd() else {
       Issue.record("\(runner.output.joined(separator: "\n"))")

@@ -41,7 +41,7 @@ import Trials
   }
 
   @Test("A node tries again after 16 writes, then 32, and returns when the votes do") func attempts() throws {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 recommended jitter=0"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 recommended jitter=0", rules: .current))
     func fastWrites(among count: Int) throws -> [Int] {
       try (1...count).filter { _ in
         try run.perform(line: "propose 2 x")

@@ -153,7 +153,7 @@ import Trials
       settle
       expect committed any x at 1
       """
-    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "silent"), file: "silent")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(text, file: "silent", rules: .current), file: "silent")
     let isCommitted = if case .passed = runner.runToEnd() { true } else { false }
     #expect(isCommitted == (release == .current))
   }
@@ -161,7 +161,7 @@ import Trials
   @Test("The write meets classic Raft's deadline only with avoid-delays", arguments: [collisionAfterTransfer, largeValueAfterNoop])
   func deadline(text: String) throws {
     func passes(_ change: (inout ClusterSettings) -> Void) throws -> Bool {
-      var scenario = try Scenario.parse(text, file: "deadline")
+      var scenario = try Scenario.parse(text, file: "deadline", rules: .current)
       change(&scenario.settings)
       var runner = ScenarioRunner(scenario: scenario, file: "deadline")
       return if case .passed = runner.runToEnd() { true } else { false }

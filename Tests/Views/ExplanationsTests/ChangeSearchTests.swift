@@ -11,7 +11,7 @@ import Testing
   ]
 
   @Test(arguments: ["fast", "fast prevote checkquorum slow-disks"]) func findsWhatSingleStepsShow(settings: String) throws {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 \(settings)"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 \(settings)", rules: .current))
     for command in Self.commands { try run.perform(line: command) }
     let fields: [NodeField: (SimulatedNode) -> String] = [
       .role: { String(describing: $0.raft?.role) }, .term: { "\($0.disk.hardState.term)" },

@@ -27,7 +27,7 @@ import Testing
     ),
     ("nodes=3 fast", "propose 1 x", "A leader does not use the fast track"),
     (
-      "nodes=3 fast yields", "propose 2 lost; drop all; propose 2 w; settle; propose 2 x",
+      "nodes=3 fast yields", "propose 2 lost; drop all; propose 2 w; \(String(repeating: "deliver all; ", count: 5))propose 2 x",
       "S2 leaves index 3 free for a proposal that it forwarded"
     ),
     ("nodes=3 fast", "propose 2 x; propose 2 y", "S2 skips index 2, because another of its proposals"),

@@ -6,7 +6,7 @@ import Testing
 /// Tests the explanations of commits from older terms, joint configurations, log conflicts and lost elections.
 @Suite("Explanations of classic Raft") struct ClassicReasonTests {
   private func run(_ cluster: String, _ lines: String) throws -> Run {
-    let scenario = try Scenario.parse("# A test\ncluster \(cluster)\n", file: "test")
+    let scenario = try Scenario.parse("# A test\ncluster \(cluster)\n", file: "test", rules: .current)
     var run = Run(settings: scenario.settings)
     for line in lines.split(separator: "\n") { try run.perform(line: String(line)) }
     return run

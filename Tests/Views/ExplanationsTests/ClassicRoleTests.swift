@@ -155,7 +155,7 @@ import Testing
   // MARK: - Error messages
 
   @Test("Command errors list only network message kinds, and count only the requested kind") func mistakes() throws {
-    #expect(throws: CommandSyntaxError.self) { _ = try ScenarioSettings.parse("cluster fast classic") }
+    #expect(throws: CommandSyntaxError.self) { _ = try ScenarioSettings.parse("cluster fast classic", rules: .current) }
     do { _ = try Command.parse("deliver 1>2 MsgFoo") } catch {
       #expect(error.description.hasPrefix("unknown message kind \"MsgFoo\"; expected one of MsgProp, MsgApp, MsgAppResp, "))
       #expect(!error.description.contains("MsgHup"))

@@ -34,7 +34,8 @@ import Testing
     Case(
       "nodes=3 classic slow-disks", stalled, "not lag 3",
       "S3 has not written ‘k=a’ at index 2 to disk yet (1 write queued). It has a stalled disk"),
-    Case("nodes=3 classic", "lie 3; propose 1 x; settle; crash 3; restart 3", "not lag", "S3 has not caught up"),
+    // Under later rules the node halts, so there is no advice.
+    Case("nodes=3 classic rules=0.11", "lie 3; propose 1 x; settle; crash 3; restart 3", "not lag", "S3 has not caught up"),
     Case(
       "nodes=7 seed=22 fast bound-proposals prevote", "contend 6 i 7 j; step 4; crash 6; restart 6; step 4", "not elect 4",
       "give up its campaign"),

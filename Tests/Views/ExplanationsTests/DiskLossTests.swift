@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test("With today's rules the node then halts, which violates nothing") func halts() throws {
-    let story = try Story("nodes=3 classic rules=0.14", rolledBack + "tick 1\ndeliver 1>3")
+    let story = try Story("nodes=3 classic", rolledBack + "tick 1\ndeliver 1>3")
     _ = try why(story, "has lost entries that it acknowledged")
     #expect(story.run.cluster.running(3)?.replica.haltReason != nil)
     #expect(story.run.cluster.violations.isEmpty)

@@ -86,7 +86,8 @@ private struct ElectionWitness {
 
   private func given(_ cluster: String, _ logs: [String]) throws -> ElectionForecast {
     let lines = ["cluster nodes=\(logs.count) \(cluster)"] + logs.enumerated().map { "given log \($0 + 1) \($1)" }
-    return ElectionForecast(completing: Cluster(settings: try Scenario.parse(lines.joined(separator: "\n"), file: "f").settings))
+    return ElectionForecast(
+      completing: Cluster(settings: try Scenario.parse(lines.joined(separator: "\n"), file: "f", rules: .current).settings))
   }
 
   private func verdict(_ story: Story) throws -> RecoveryVerdict {

@@ -9,7 +9,7 @@ import Testing
 @Suite("Can this entry still be lost?") struct EntryFateTests {
   private func run(_ cluster: String, _ logs: [String]) throws -> Run {
     let lines = ["cluster nodes=\(logs.count) \(cluster)"] + logs.enumerated().map { "given log \($0 + 1) \($1)" }
-    return Run(settings: try Scenario.parse(lines.joined(separator: "\n"), file: "f").settings)
+    return Run(settings: try Scenario.parse(lines.joined(separator: "\n"), file: "f", rules: .current).settings)
   }
 
   private func fates(_ run: Run, at index: LogIndex) -> [String] { run.whyNot(.commit(index: index, content: nil)).fates }
@@ -41,7 +41,7 @@ import Testing
       given term 2 900
       given term 3 3
       """
-    let run = Run(settings: try Scenario.parse(logs, file: "f").settings)
+    let run = Run(settings: try Scenario.parse(logs, file: "f", rules: .current).settings)
     #expect(fates(run, at: 2).first?.hasPrefix("It is not known whether ‘b’ can still be lost") == true)
   }
 

@@ -44,7 +44,7 @@ import Testing
 
   @Test("A wiped disk forgets its vote, and no line mentions a nonexistent node") func forgottenVote() throws {
     let story = try Story(
-      "nodes=3 classic slow-disks", "campaign 1\nsettle\ncrash 2\nwipe 2\nrestart 2\ntick\ndeliver 1>2 MsgHeartbeat\npersist 2")
+      "nodes=3 classic slow-disks", "campaign 1\nsettle\ncrash 2\nwipe 2\nrestart 2\npropose 1 a\ndeliver 1>2 MsgApp\npersist 2")
     #expect(!story.texts.contains { $0.contains("S0") })
     #expect(try story.line { $0.contains("(two votes in one term)") }.text.contains("S2 "))
   }
@@ -151,10 +151,10 @@ import Testing
   }
 
   @Test("repeat blocks can be nested") func repeated() throws {
-    let scenario = try Scenario.parse("cluster nodes=3\nrepeat 2\ntick\nrepeat 3\ntick 2\nend\nend\n", file: "f")
+    let scenario = try Scenario.parse("cluster nodes=3\nrepeat 2\ntick\nrepeat 3\ntick 2\nend\nend\n", file: "f", rules: .current)
     #expect(scenario.steps.map(\.text) == ["tick", "tick 2", "tick 2", "tick 2", "tick", "tick 2", "tick 2", "tick 2"])
     for text in ["repeat 2\ntick\n", "end\n", "repeat 0\nend\n"] {
-      #expect(throws: ScenarioError.self) { _ = try Scenario.parse(text, file: "f") }
+      #expect(throws: ScenarioError.self) { _ = try Scenario.parse(text, file: "f", rules: .current) }
     }
   }
 

@@ -13,7 +13,7 @@ import Testing
   private static let choice = collision + "; deliver 2>1 MsgFastVote; deliver 3>1 MsgFastVote"
 
   private func tallies(_ lines: String, settings: String = "fast") throws -> [VoteTally] {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 " + settings))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 " + settings, rules: .current))
     for line in ("campaign 1; settle; " + lines).split(separator: "; ") { try run.perform(line: String(line)) }
     return run.clusterView().tallies
   }
@@ -54,7 +54,7 @@ import Testing
   @Test func onRandomRuns() throws {
     var lateCount = 0
     for seed in 1...Seeds.count(usual: 40, sample: 3) {
-      var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 fast seed=\(seed)"))
+      var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 fast seed=\(seed)", rules: .current))
       for line in ["campaign 1", "settle", "contend 2 x 3 y 4 z"] { try run.perform(line: line) }
       var inputs = RandomInputs(seed: seed)
       var early: [LogIndex: Set<NodeID>] = [:]

@@ -60,7 +60,7 @@ struct RandomRun {
     (self.kind, run, inputs) = (kind, Run(settings: settings), RandomInputs(seed: seed))
   }
 
-  private static func settings(_ text: String) -> ClusterSettings? { try? Scenario.parse(text, file: "random").settings }
+  private static func settings(_ text: String) -> ClusterSettings? { try? Scenario.parse(text, file: "random", rules: .current).settings }
 
   /// Draws logs until they make a state that can occur.
   private static func settingsWithGivenState(seed: UInt64) -> ClusterSettings {

@@ -56,7 +56,7 @@ import Testing
       (.faultApplied("heal", links: nil), .faultApplied("heal"), .faultApplied("cut 1 2")),
       (.ends("it stopped"), .ends(reason: "it stopped"), .ends(reason: "it crashed")),
     ]
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 classic recorded"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 classic recorded", rules: .current))
     for (event, right, wrong) in steps {
       let record = run.apply(.recorded(RecordedStep(node: 2, time: 0, event: event)))
       #expect(record.facts.contains(.recorded(2, right)), "\(record.facts)")

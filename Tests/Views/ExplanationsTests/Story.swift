@@ -8,7 +8,7 @@ struct Story {
 
   /// Creates a cluster with the settings in `cluster`, written as in a scenario file, and runs the commands in `lines`.
   init(_ cluster: String, _ lines: String) throws {
-    run = Run(settings: try ScenarioSettings.parse("cluster \(cluster)"))
+    run = Run(settings: try ScenarioSettings.parse("cluster \(cluster)", rules: .current))
     try perform(lines)
   }
 

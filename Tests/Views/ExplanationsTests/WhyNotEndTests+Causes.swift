@@ -35,7 +35,7 @@ extension WhyNotEndTests {
       present: ["Run `propose 2 a` and `step 4`. Then ‘a’ commits at index 2."]),
     // Another node's pending fast proposal does not keep a lost proposal alive.
     Case(
-      cluster: "nodes=3 fast", lines: settled + "propose 2 a; drop all; fast off; propose 3 b; drop all; crash 1",
+      cluster: "nodes=3 fast", lines: settled + "propose 2 a; drop all; fast off; propose 3 b; drop all; crash 3; restart 3; crash 1",
       subject: .commit(index: 2, content: nil), present: ["is lost: "]),
     Case(cluster: "nodes=3 fast yields", lines: settled, subject: .fastTrack, present: ["a node's first proposal goes through the leader"]),
     Case(

@@ -63,7 +63,12 @@ import Testing
 
   @Test("A node whose disk lost acknowledged entries is reported as lacking them", arguments: ["wipe", "rollback"])
   func lostDisk(verb: String) throws {
-    let lag = try answer("nodes=3 classic", "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3", .lag(3))
+    let loss = "campaign 1; settle; backup 3; propose 1 a; settle; crash 3; \(verb) 3; restart 3"
+    // The node halts at the next heartbeat, and never catches up. Up to 0.11 it ran on, and could be added again.
+    let halting = try answer("nodes=3 classic", loss, .lag(3))
+    #expect(
+      !halting.hasHappened && halting.headline.contains("has lost entries from its disk") && halting.advice == nil, "\(text(halting))")
+    let lag = try answer("nodes=3 classic rules=0.11", loss, .lag(3))
     #expect(
       !lag.hasHappened && lag.headline.contains("has lost entries from its disk")
         && lag.advice?.commands.filter { !$0.hasPrefix("step") } == ["remove 3", "add 3"],

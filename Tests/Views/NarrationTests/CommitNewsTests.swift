@@ -8,7 +8,7 @@ import Testing
   private static let regions = "tick=1036ms jitter=0 round-trips=64ms,84ms,143ms,147ms,110ms,217ms,116ms,175ms,197ms,259ms"
 
   private func news(_ settings: String, _ commands: String) throws -> NewsItem {
-    var run = try Run.passing("cluster nodes=5 rules=0.14 \(settings)\ncampaign 1\nsettle\n")
+    var run = try Run.passing("cluster nodes=5 \(settings)\ncampaign 1\nsettle\n")
     let start = run.cursor
     for line in commands.split(separator: ";") { try run.perform(line: String(line)) }
     return try #require(run.news(since: start)?.items.first { $0.kind == .commit })

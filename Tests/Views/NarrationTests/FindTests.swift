@@ -99,7 +99,7 @@ import Testing
   }
 
   private func newCluster(_ words: String, then commands: String = "") throws -> Run {
-    var run = Start(newCluster: try Scenario.parse("cluster \(words)\n", file: "new").settings).run
+    var run = Start(newCluster: try Scenario.parse("cluster \(words)\n", file: "new", rules: .current).settings).run
     for line in commands.split(separator: ";") { try run.perform(line: String(line)) }
     return run
   }

@@ -9,7 +9,7 @@ import Testing
 
 @Suite("The life of a request") struct LifeTests {
   private func run(_ cluster: String, _ commands: String) throws -> Run {
-    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster))
+    var run = Run(settings: try ScenarioSettings.parse("cluster " + cluster, rules: .current))
     for line in ("campaign 1; settle; " + commands).split(separator: "; ") { _ = try run.perform(line: String(line)) }
     return run
   }
@@ -27,7 +27,11 @@ import Testing
     ("nodes=3 classic", "propose 1 x to none; crash 1; campaign 2 with 3; deliver all MsgApp", "lost, never answered"),
     ("nodes=5 fast", "propose 2 x; deliver all; deliver all", "not answered; 4 of 5 votes were enough ("),
     ("nodes=5 fast tuned", "propose 2 x; drop all; crash 2", "lost, never answered"),
-    ("nodes=3 classic", "propose 2 x; duplicate 2>1; settle", "it was committed twice, at indexes 2 and 3"),
+    (
+      "nodes=3 classic",
+      "propose 2 x; duplicate 2>1; deliver 2>1; hold 2>1; settle; crash 1; restart 1; campaign 1; settle; release 2>1; settle",
+      "it was committed twice, at indexes 2 and 4"
+    ),
   ])
   func reason(cluster: String, commands: String, phrase: String) throws {
     let text = try #require(try run(cluster, commands).results(0..<1).first).text

@@ -81,7 +81,7 @@ import Testing
   func theBranchHasItsOwnSettingsWhereverItGoes(words: String) throws {
     let run = try Run.opened("propose 2 x; settle; propose 3 y; settle")
     var again = try replayed(run, with: words)
-    let settings = try ScenarioSettings.parse("cluster \(words)").forNewCluster()
+    let settings = try ScenarioSettings.parse("cluster \(words)", rules: .current).forNewCluster()
     #expect(again.settings == settings)
     #expect(committedTags(again) == ["x", "y"])
     var log = WorkLog(settings: run.settings, known: 0)

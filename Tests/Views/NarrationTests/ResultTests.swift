@@ -7,7 +7,7 @@ import Testing
 
 @Suite("What became of a request") struct ResultTests {
   private func run(_ cluster: String, _ commands: String) throws -> Run {
-    var run = Run(settings: try ScenarioSettings.parse("cluster seed=7 drop-when-down " + cluster))
+    var run = Run(settings: try ScenarioSettings.parse("cluster seed=7 drop-when-down " + cluster, rules: .current))
     for line in ("campaign 1; settle; " + commands).split(separator: "; ") { _ = try run.perform(line: String(line)) }
     return run
   }

@@ -49,14 +49,14 @@ import Testing
   }
 
   @Test func aScriptsWaitsAreSavedAtAnyPlace() throws {
-    let text = "# Title\ncampaign 1\nwait 15\nwait 5\n# A caption\nwait 75\nwait 18\npropose 2 x\nwait 19\nwait 4\n"
-    var start = Start(scenario: try Scenario.parse(text, file: "talk"), file: "talk")
+    let text = "# Title\ncampaign 1\nwait 15\nwait 5\n# A caption\nwait 75\nwait 18\npropose 2 x\nwait 19\nwait 4\n".withCurrentRules
+    var start = Start(scenario: try Scenario.parse(text, file: "talk", rules: .current), file: "talk")
     let script = try #require(start.script)
     start.run.seek(to: .max)
     try start.run.perform(line: "play 5")
     for event in 0...start.run.eventCount {
       let saved = try script.savedText(of: start.run.moved(to: event), isTalk: false)
-      let opened = Start(scenario: try Scenario.parse(saved, file: "saved"), file: "saved")
+      let opened = Start(scenario: try Scenario.parse(saved, file: "saved", rules: .current), file: "saved")
       #expect(opened.run.allInputs == start.run.allInputs)
       #expect(opened.run.cursor == event)
       #expect(opened.script?.cues.map { $0.event } == script.cues.map { $0.event })

@@ -9,8 +9,8 @@ enum ScenarioSource {
   static func load(_ name: String) throws -> (scenario: Scenario, file: String) {
     let text: String = try text(of: name)
     let scenario: Scenario
-    do throws(ScenarioError) { scenario = try Scenario.parse(text, file: name) } catch {
-      let isLesson: Bool = (try? Lesson.parse(text, file: name)) != nil
+    do throws(ScenarioError) { scenario = try Scenario.parse(text, file: name, rules: .ofUnmarkedFiles) } catch {
+      let isLesson: Bool = (try? Lesson.parse(text, file: name, rules: .ofUnmarkedFiles)) != nil
       throw Failure.unusable(isLesson ? "\(name): this is a lesson, not a scenario; use fastraft lesson" : error.description)
     }
     Output.warn(scenario.allWarnings(), in: name)
@@ -21,7 +21,7 @@ enum ScenarioSource {
   static func settings(ofPossible name: String) throws -> ClusterSettings {
     if LessonSource.isLesson(named: name) { return try LessonSource.load(name).lesson.settings }
     let text: String = try text(of: name)
-    do throws(ScenarioError) { return try Scenario.parse(text, file: name).settings } catch {
+    do throws(ScenarioError) { return try Scenario.parse(text, file: name, rules: .ofUnmarkedFiles).settings } catch {
       throw error.problem.isImpossibleState ? Failure.failed(error.description) : Failure.unusable(error.description)
     }
   }
@@ -44,7 +44,9 @@ enum LessonSource {
     let text: String = try BuiltInText(kind: "lesson", listedBy: "lesson", texts: BuiltInLesson.course.map { ($0.name, $0.text) }).load(
       name)
     let lesson: Lesson
-    do throws(ScenarioError) { lesson = try Lesson.parse(text, file: name) } catch { throw Failure.unusable(error.description) }
+    do throws(ScenarioError) { lesson = try Lesson.parse(text, file: name, rules: .ofUnmarkedFiles) } catch {
+      throw Failure.unusable(error.description)
+    }
     Output.warn(lesson.allWarnings(), in: name)
     return (lesson, name, BuiltInLesson.course.contains { $0.text == text } ? "" : text)
   }
@@ -53,7 +55,7 @@ enum LessonSource {
   /// lesson, whatever its name.
   static func isLesson(file name: String) -> Bool {
     guard name.lowercased().hasSuffix(".lesson") || name.lowercased().hasSuffix(".lesson.txt") else { return false }
-    return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name)) == nil
+    return (try? Scenario.parse(TextFile.read(name, expected: ""), file: name, rules: .ofUnmarkedFiles)) == nil
   }
 
   /// Whether `name` is that of a built-in lesson or a `.lesson` file.

@@ -138,7 +138,8 @@ extension TraceInput {
   /// Whether a file is a trace rather than a scenario, which may mention events in its comments.
   static func isTrace(_ path: String) -> Bool {
     guard isRegular(path), let head = SystemFile.bytes(of: path, countMax: TraceLimits.lineBytes) else { return false }
-    return TraceReader.isTrace(head) && (try? Scenario.parse(String(decoding: head, as: UTF8.self), file: path)) == nil
+    return TraceReader.isTrace(head)
+      && (try? Scenario.parse(String(decoding: head, as: UTF8.self), file: path, rules: .ofUnmarkedFiles)) == nil
   }
 
   /// The runs in a file, or nil if it is not a trace.

@@ -12,7 +12,7 @@ extension FullStateTrace {
       try self.init(text: text, file: name)
     } else {
       var runner: ScenarioRunner
-      do { runner = ScenarioRunner(scenario: try Scenario.parse(text, file: name), file: name) } catch {
+      do { runner = ScenarioRunner(scenario: try Scenario.parse(text, file: name, rules: .ofUnmarkedFiles), file: name) } catch {
         throw Failure.unusable("\(error)")
       }
       if case .failed(let failure) = runner.runToEnd() {

@@ -1,4 +1,5 @@
 import BuiltInFiles
+import Raft
 import TextFormats
 
 /// A scenario that ships with the program.
@@ -23,7 +24,7 @@ package struct BuiltInScenario: Hashable, Sendable {
   package var title: String { Scenario.title(of: SourceText.lines(of: text)) }
 
   /// Parses the scenario's text. A test checks that this succeeds for every built-in scenario.
-  package func scenario() throws(ScenarioError) -> Scenario { try Scenario.parse(text, file: "\(name).fastraft") }
+  package func scenario() throws(ScenarioError) -> Scenario { try Scenario.parse(text, file: "\(name).fastraft", rules: .current) }
 
   /// All built-in scenarios, in the suggested reading order.
   package static let all: [BuiltInScenario] = stories + breakIt

@@ -20,7 +20,10 @@ package struct CommandReader {
     let sizeBefore: Size
   }
 
-  package private(set) var settings = ClusterSettings.unnamed()
+  package private(set) var settings: ClusterSettings
+  /// The rules if the file names none.
+  private let defaultRules: Release
+  private var isStoredRun: Bool = false
   package private(set) var settingsLine: Int?
   /// The tokens of the `cluster` line, followed by those of any settings written on separate lines.
   private var settingWords: [Token] = [Token("cluster")]
@@ -38,7 +41,11 @@ package struct CommandReader {
   /// The block that the last line ended: the line of its `repeat`, and the commands in each of its rounds.
   private(set) var closedBlock: (line: Int, roundCount: Int, commandCount: Int)?
 
-  package init() {}
+  /// - Parameter rules: The rules if the file names none.
+  package init(rules: Release) {
+    settings = .unnamed(rules: rules)
+    defaultRules = rules
+  }
 
   /// The commands so far, counting the repetitions of the blocks that have ended.
   var commandCount: Int { Int(clamping: size.commands) }
@@ -108,15 +115,22 @@ package struct CommandReader {
   package mutating func checkValues(of expectation: Expectation, line: Int) { values.add(expectation, line: line) }
 
   /// Call this at the end of a file that the program has written. If it names no rules, it is from an earlier release.
-  mutating func treatAsStoredRun() { settings.rules = rulesIfStored }
-
-  /// Nil if the file names its rules, or is a stored run.
-  package var unnamedRules: UnnamedRules? {
-    settings.rules == rulesIfStored || settings.isRecorded ? nil : UnnamedRules(settings: settings, line: settingsLine)
+  mutating func treatAsStoredRun() {
+    isStoredRun = true
+    if !namesRules && figure == nil { settings.rules = .ofUnmarkedRuns }
   }
 
-  private var rulesIfStored: Release {
-    (try? ScenarioSettings.parse(settingWords, changing: figure?.settings ?? .unnamed(rules: .ofUnmarkedRuns)))?.rules ?? settings.rules
+  /// Nil unless the file has old rules only because it names none. That is expected of a stored run.
+  package var unnamedRules: UnnamedRules? {
+    let isStored: Bool = isStoredRun || settings.isRecorded
+    return settings.rules == .current || isStored || namesRules ? nil : UnnamedRules(settings: settings, line: settingsLine)
+  }
+
+  /// Whether the settings decide the rules, as `rules=` and `recommended` do.
+  private var namesRules: Bool {
+    var start: ClusterSettings = figure?.settings ?? ClusterSettings()
+    start.rules = .ofUnmarkedRuns
+    return (try? ScenarioSettings.parse(settingWords, changing: start))?.rules == settings.rules
   }
 
   private mutating func addSettings(_ words: ArraySlice<Token>, line: Int) throws(CommandSyntaxError) {
@@ -128,7 +142,7 @@ package struct CommandReader {
 
   private mutating func readSettings() throws(CommandSyntaxError) {
     let given: GivenState = settings.given
-    settings = try ScenarioSettings.parse(settingWords, changing: figure?.settings ?? .unnamed())
+    settings = try ScenarioSettings.parse(settingWords, changing: figure?.settings ?? .unnamed(rules: defaultRules))
     settings.given = given
     let nodeCount = settings.nodeCount + settings.learnerCount
     guard let figure, figure.settings.nodeCount != nodeCount else { return }
@@ -138,7 +152,8 @@ package struct CommandReader {
   }
 
   private mutating func addLogs(_ words: ArraySlice<Token>, line: Int) throws(CommandSyntaxError) {
-    let implied = ClusterSettings(logs: try LogFigure.logs(in: Token.line(of: words)))
+    var implied = ClusterSettings(logs: try LogFigure.logs(in: Token.line(of: words)))
+    implied.rules = max(defaultRules, .ofUnmarkedFigures)
     for (number, log) in zip(1..., implied.givenLogs) {
       settings.given.setLog(log, of: NodeID(number))
       try note(.log(NodeID(number)), line: line)

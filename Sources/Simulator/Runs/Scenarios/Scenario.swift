@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 import TextFormats
 
@@ -31,10 +32,12 @@ package struct Scenario: Hashable, Sendable {
 extension Scenario {
   /// Parses the text of a scenario file.
   ///
-  /// - Parameter file: The file name to show in error messages.
-  package static func parse(_ text: String, file: String) throws(ScenarioError) -> Scenario {
+  /// - Parameters:
+  ///   - file: The file name to show in error messages.
+  ///   - rules: The rules if the text names none: ``Release/ofUnmarkedFiles`` for a user's file, and otherwise the current ones.
+  package static func parse(_ text: String, file: String, rules: Release) throws(ScenarioError) -> Scenario {
     let lines: [String] = SourceText.lines(of: text)
-    var reader = CommandReader()
+    var reader = CommandReader(rules: rules)
     var steps: [Step] = []
     var scriptLines = ScriptLines()
     scriptLines.source = text

@@ -54,7 +54,9 @@ extension ScenarioScript {
   ///
   /// - Parameter isRepetition: Whether it is the second part of a talk about a rule.
   package init?(restoring source: String, file: String, end: Bookmark, isRepetition: Bool, in run: inout Run) {
-    guard run.branches.indices.contains(end.branch), var scenario = try? Scenario.parse(source, file: file) else { return nil }
+    guard run.branches.indices.contains(end.branch), var scenario = try? Scenario.parse(source, file: file, rules: .ofUnmarkedFiles) else {
+      return nil
+    }
     scenario.scriptLines.hasRuleOn = isRepetition
     var runner = ScenarioRunner(scenario: scenario, file: file)
     runner.runToEnd()

@@ -16,8 +16,9 @@ extension ScenarioScript {
 
   var eventCounts: [Int] { steps.map { $0.lastEvent } }
 
+  /// Reads the lines as the program will when it opens the saved file.
   func parse(_ new: [String]) throws(ScenarioError) -> Scenario {
-    var scenario = try Scenario.parse(text(of: new), file: file)
+    var scenario = try Scenario.parse(text(of: new), file: file, rules: .ofUnmarkedFiles)
     scenario.scriptLines.hasRuleOn = rulePart == .on
     return scenario
   }

@@ -97,7 +97,10 @@ package enum ScenarioSettings {
   private static let ticks: [String] = ["ticks"]
   private static let bytes: [String] = ["bytes"]
 
-  package static func parse(_ line: String) throws(CommandSyntaxError) -> ClusterSettings { try parse(try Token.words(of: line)) }
+  /// - Parameter rules: The rules if the line names none.
+  package static func parse(_ line: String, rules: Release) throws(CommandSyntaxError) -> ClusterSettings {
+    try parse(try Token.words(of: line), changing: .unnamed(rules: rules))
+  }
 
   /// Applies the words of a `cluster` line to the settings of a simulation, and keeps those that they do not name. The user has typed
   /// the words, so a time needs a unit.
@@ -124,7 +127,7 @@ package enum ScenarioSettings {
 
   /// Parses cluster settings from the tokens of a whole line, including the leading `cluster`.
   static func parse(
-    _ words: [Token], changing former: ClusterSettings = .unnamed(), requiresUnits: Bool = false
+    _ words: [Token], changing former: ClusterSettings, requiresUnits: Bool = false
   ) throws(CommandSyntaxError) -> ClusterSettings {
     // Quotes matter only around the names of sites.
     let hasSites = words.contains { $0.keyword?.contains(text: ClusterOption.sites.name) == true }
@@ -161,7 +164,10 @@ package enum ScenarioSettings {
 
   /// Says how the times of a valid cluster line were read. Nil if each has a unit.
   static func readingOfBareTimes(in words: [Token]) -> String? {
-    guard (try? parse(words, requiresUnits: true)) == nil, let settings = try? parse(words) else { return nil }
+    let start = ClusterSettings()
+    guard (try? parse(words, changing: start, requiresUnits: true)) == nil, let settings = try? parse(words, changing: start) else {
+      return nil
+    }
     let times = all.filter { $0.usage.contains(text: "=TIME") }.compactMap { $0.text(settings) }
     return "a time without a unit is in microseconds" + (times.isEmpty ? "" : ", which gives " + times.joined(separator: " "))
   }

@@ -1,3 +1,4 @@
+import Raft
 import Simulation
 import TextFormats
 
@@ -136,7 +137,7 @@ struct ScriptLines: Hashable, Sendable {
     let openingCount = min(actions(before: lines.dropFirst(hasTitle ? 1 : 0).first?.step ?? 0).count, commands.count)
     var text = title.lines + [settings.header] + commands[..<openingCount]
     text += ruleOn.caption.lines + commands[openingCount...]
-    var repetition = try? Scenario.parse(text.joined(separator: "\n") + "\n", file: scenario.title)
+    var repetition = try? Scenario.parse(text.joined(separator: "\n") + "\n", file: scenario.title, rules: .current)
     repetition?.scriptLines.hasRuleOn = true
     return repetition
   }

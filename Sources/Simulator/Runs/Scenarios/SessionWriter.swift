@@ -124,7 +124,9 @@ extension Scenario {
     if text.utf8.count > InputLimits.fileBytes {
       throw CommandFailure(.impossible, "\(lead): it would be larger than \(InputLimits.fileBytes >> 20) MiB")
     }
-    do throws(ScenarioError) { _ = try parse(text, file: file) } catch { throw CommandFailure(.impossible, "\(lead): \(error)") }
+    do throws(ScenarioError) { _ = try parse(text, file: file, rules: .ofUnmarkedFiles) } catch {
+      throw CommandFailure(.impossible, "\(lead): \(error)")
+    }
   }
 }
 

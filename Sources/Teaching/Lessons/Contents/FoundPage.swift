@@ -38,7 +38,9 @@ package struct FoundPage: Sendable {
 
   /// What `:lesson` needs to open the part with the passage. Only running the lesson gives the parts their numbers.
   package var address: String {
-    guard let parsed = try? Lesson.parse(lesson.text, file: lesson.file), let played = try? LessonPlayback(parsed, file: lesson.file) else {
+    guard let parsed = try? Lesson.parse(lesson.text, file: lesson.file, rules: .ofUnmarkedFiles),
+      let played = try? LessonPlayback(parsed, file: lesson.file)
+    else {
       return lesson.name
     }
     let parts = played.stops.indices.filter { played.stops[$0].title == title }

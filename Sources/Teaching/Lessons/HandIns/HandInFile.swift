@@ -54,7 +54,7 @@ package struct HandInFile {
 
   private func handIns(in text: String, lines: [String]) -> [HandIn] {
     do throws(ScenarioError) {
-      let scenario = try Scenario.parse(text, file: name)
+      let scenario = try Scenario.parse(text, file: name, rules: .ofUnmarkedFiles)
       if !scenario.steps.isEmpty || scenario.settingsLine != nil { return [HandIn(file: name, attempt: .scenario(scenario))] }
     } catch {
       if !isRecognizable && ShareToken.find(in: text) == nil { return unreadable("line \(error.line): \(error.problem)") }

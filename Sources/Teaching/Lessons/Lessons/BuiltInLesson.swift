@@ -1,4 +1,5 @@
 import BuiltInFiles
+import Raft
 import Runs
 
 /// A lesson that is embedded in the program.
@@ -37,7 +38,7 @@ package struct BuiltInLesson: Hashable, Sendable {
   /// Parses the lesson. A test checks that all built-in lessons are valid.
   ///
   /// - Throws: ``ScenarioError``.
-  package func lesson() throws(ScenarioError) -> Lesson { try Lesson.parse(text, file: "\(name).lesson") }
+  package func lesson() throws(ScenarioError) -> Lesson { try Lesson.parse(text, file: "\(name).lesson", rules: .current) }
 
   /// The lessons and exercises, in the order of the contents.
   package static let course: [BuiltInLesson] = CourseChapter.all.flatMap { $0.lessons }

@@ -4,7 +4,7 @@ import TextFormats
 extension Lesson {
   /// The text of a lesson file without its `solution` blocks.
   package static func removingSolutions(from text: String, file: String) throws(ScenarioError) -> String {
-    var parser = LessonParser()
+    var parser = LessonParser(rules: .ofUnmarkedFiles)
     var kept: [String] = []
     for line in SourceText.lines(of: text) {
       let wasInSolution = parser.openSolutionLine != nil

@@ -1,11 +1,14 @@
+import Raft
 import Runs
 import Simulation
 import TextFormats
 
 extension Lesson {
-  /// - Parameter file: The name to use in errors.
-  package static func parse(_ text: String, file: String) throws(ScenarioError) -> Lesson {
-    var parser = LessonParser()
+  /// - Parameters:
+  ///   - file: The name to use in errors.
+  ///   - rules: The rules if the text names none: ``Release/ofUnmarkedFiles`` for a user's file, and otherwise the current ones.
+  package static func parse(_ text: String, file: String, rules: Release) throws(ScenarioError) -> Lesson {
+    var parser = LessonParser(rules: rules)
     do throws(CommandSyntaxError) {
       for line in SourceText.lines(of: text) { try parser.read(line) }
       return try parser.finish()
@@ -63,13 +66,15 @@ struct LessonParser {
   ]
 
   private var lesson = Lesson(title: "", teaches: "", settings: ClusterSettings(), pages: [])
-  private var commands = CommandReader()
+  private var commands: CommandReader
   /// Whether the previous line was paragraph text, so that another text line continues the same paragraph.
   private var isInParagraph: Bool = false
   /// The line of the `solution` whose `end` has not been read yet.
   private(set) var openSolutionLine: Int?
   /// The line being read or checked.
   private(set) var lineNumber: Int = 0
+
+  init(rules: Release) { commands = CommandReader(rules: rules) }
 
   mutating func read(_ quotedLine: String) throws(CommandSyntaxError) {
     lineNumber += 1

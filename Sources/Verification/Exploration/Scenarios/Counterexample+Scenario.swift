@@ -35,7 +35,8 @@ extension ExplorationReport.Counterexample {
       var search = OnwardSearch(from: run, bounds: near)
       while run.cluster.violations.isEmpty, search.search(transitions: 1_000, statesMax: 50_000) {}
       for input in search.report.counterexample?.inputs ?? [] { run.apply(input) }
-      guard let broken = run.cluster.violations.first, let whole = try? Scenario.parse(run.journalText(title: title), file: "schedule")
+      guard let broken = run.cluster.violations.first,
+        let whole = try? Scenario.parse(run.journalText(title: title), file: "schedule", rules: .current)
       else { continue }
       return ScenarioShrinker(scenario: whole, checker: broken.checker).shrunk()
     }
@@ -54,7 +55,7 @@ extension ExplorationReport.Counterexample {
       guard writer.write(), writer.isDone, let broken = writer.run.cluster.violations.first else { continue }
       let opening = ScenarioWriter.opening
       let text = writer.run.journalText(title: title, opening: opening, eventCount: writer.openingEventCount)
-      guard let whole = try? Scenario.parse(text, file: "schedule") else { continue }
+      guard let whole = try? Scenario.parse(text, file: "schedule", rules: .current) else { continue }
       let checker = bounds.hasSlowDisks ? violation.property.rawValue : broken.checker
       return ScenarioShrinker(
         scenario: whole, checker: checker, keeping: opening.count, toleratesOtherViolations: bounds.hasSlowDisks

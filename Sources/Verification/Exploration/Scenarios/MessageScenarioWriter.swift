@@ -129,7 +129,7 @@ extension ExplorationReport.Counterexample {
   private func written(_ bounds: ExplorationBounds, _ mutants: [Mutant], _ title: String) -> Scenario? {
     var writer = MessageScenarioWriter(schedule: schedule, bounds: bounds, mutants: mutants)
     guard writer.write(), let violation = writer.run.cluster.violations.first else { return nil }
-    guard let whole = try? Scenario.parse(writer.run.journalText(title: title), file: "schedule") else { return nil }
+    guard let whole = try? Scenario.parse(writer.run.journalText(title: title), file: "schedule", rules: .current) else { return nil }
     return ScenarioShrinker(scenario: whole, checker: violation.checker).shrunk()
   }
 }

@@ -1,3 +1,4 @@
+import Raft
 import Runs
 import Simulation
 
@@ -58,6 +59,6 @@ package struct ScenarioShrinker: Sendable {
     result.steps = steps
     // Round-trip through text, so that the result is exactly what a saved file would contain.
     let claims = checkers.map { "expect violation \($0)\n" }.joined()
-    return (try? Scenario.parse(result.text + claims, file: "shrunk")) ?? scenario
+    return (try? Scenario.parse(result.text + claims, file: "shrunk", rules: .current)) ?? scenario
   }
 }

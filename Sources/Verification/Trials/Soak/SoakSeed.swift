@@ -60,7 +60,9 @@ package struct SoakSeed: Sendable {
     let title: String = "Seed \(seed): \(failure?.description ?? "nothing went wrong")"
     if let differential, differential.failure != nil { return differential.scenarioText(title: title) }
     let text = schedule.scenarioText(title: title)
-    guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed") else { return text }
+    guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed", rules: .current) else {
+      return text
+    }
     let hasOthers: Bool = !ignoredCheckers.isEmpty || !schedule.cluster.diskFaults.isEmpty
     return ScenarioShrinker(scenario: scenario, checker: violation.checker, toleratesOtherViolations: hasOthers).shrunk().text
   }

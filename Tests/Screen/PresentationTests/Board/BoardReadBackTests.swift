@@ -17,7 +17,7 @@ import Testing
     for seed in Array(Seeds.range(usual: 200, sample: 1)) + Sample.take(1, of: Self.seedsWithCrowdedNoteLine) {
       let nodeCount = 1 + Int(seed % 9)
       let track = ["fast", "classic", "direct", "fast prevote"][Int(seed % 4)]
-      var run = Run(settings: try ScenarioSettings.parse("cluster nodes=\(nodeCount) seed=\(seed) \(track)"))
+      var run = Run(settings: try ScenarioSettings.parse("cluster nodes=\(nodeCount) seed=\(seed) \(track)", rules: .current))
       for line in ["campaign 1", "settle"] { _ = try run.perform(line: line) }
       var inputs = RandomInputs(seed: seed)
       for state in 0..<Self.statesPerRun {

@@ -11,7 +11,7 @@ import Testing
 
 @Suite("The screen stays true and readable in a demo") struct DemoTests {
   private func screen(_ scenario: String) throws -> ScreenDriver {
-    var runner = ScenarioRunner(scenario: try Scenario.parse(scenario, file: "demo"), file: "demo")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(scenario, file: "demo", rules: .current), file: "demo")
     if case .failed(let failure) = runner.runToEnd() { Issue.record("\(failure)") }
     return ScreenDriver(ClusterScreen(run: runner.run))
   }

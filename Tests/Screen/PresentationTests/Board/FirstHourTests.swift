@@ -4,6 +4,7 @@ import Presentation
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @Suite("A new user needs no manual, because the screen shows what to press next") struct FirstHourTests {
@@ -84,7 +85,7 @@ import Testing
 
   @Test("A scenario keeps its title when it is saved") func title() throws {
     let driver = try ScreenDriver()
-    try driver.application.load(scenario: "# Two values at once\ncluster nodes=3\ncampaign 1\n", from: "two.fastraft")
+    try driver.application.load(scenario: "# Two values at once\ncluster nodes=3\ncampaign 1\n".withCurrentRules, from: "two.fastraft")
     driver.command("save mine.fastraft")
     let text = driver.effects().lazy.compactMap { effect in if case .save(_, let text) = effect { text } else { nil } }.first
     #expect(text?.hasPrefix("# Two values at once\n") == true)

@@ -1,9 +1,10 @@
+import TestSupport
 import Testing
 
 @testable import Presentation
 
 @Suite("The warning about an impossible given state") struct GivenNoticeTests {
-  private static let possible = "cluster nodes=3 classic\ngiven log 1 t1 t1\ngiven log 2 t1 t1\n"
+  private static let possible = "cluster nodes=3 classic\ngiven log 1 t1 t1\ngiven log 2 t1 t1\n".withCurrentRules
   private static let warning = "Warning: the given state cannot occur: no node can have won term 2."
 
   @Test("A scenario shows it") func scenario() throws {

@@ -57,7 +57,7 @@ import Testing
     let run = driver.application.run
     #expect(run.cluster.commits.records.map(\.tag).filter { $0 != "·" } == ["x", "y", "z"])
     #expect(run.leaderID == 1)
-    var runner = ScenarioRunner(scenario: try Scenario.parse(run.sessionText(), file: "saved"), file: "saved")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(run.sessionText(), file: "saved", rules: .current), file: "saved")
     _ = runner.runToEnd()
     #expect(runner.run.stateDigest() == run.stateDigest())
   }

@@ -3,13 +3,15 @@ import Explanations
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Presentation
 
 @Suite("The headline tells the story of each step") struct NewsTests {
   private func presenter(_ cluster: String = "fast") throws -> ScreenDriver {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=1 " + cluster)).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=1 " + cluster, rules: .current)).run))
     driver.type("v")
     return driver
   }
@@ -64,25 +66,29 @@ import Testing
   }
 
   @Test func rejectionsAreNotCalledVotes() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=18017 fast")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=18017 fast", rules: .current)).run))
     driver.type(":partition 1 2 3 | 4 5\n:contend 2 x 4 y\n}}}}}C}}v")
     #expect(news(driver).contains("the replies of S1"))
   }
 
   @Test func aLostRejectionIsNotAnnouncedAsAVote() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=31044 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=31044 recommended", rules: .current)).run))
     driver.type("24P}:drop 1>4 MsgFastVote\n")
     #expect(driver.picture(180, 50).contains("S1's reply to S4 is dropped"))
   }
 
   @Test func aReadDoesNotWaitForTheVotesOfALoser() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=21718 classic")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=21718 classic", rules: .current)).run))
     driver.type("5x1p\n}}}5X5t}}}}:read 3 k\n")
     #expect(driver.picture(180, 50).contains("there is no leader"))
   }
 
   @Test func theOldCopyOfAMovedValueIsNotItsFate() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=20100 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=20100 recommended", rules: .current)).run))
     driver.type(":remove 5\n}2p\n}K}}")
     let fates = driver.application.run.whyNot(.commit(index: 3, content: nil)).fates
     #expect(fates.count == 1 && !fates[0].contains("‘x’"), "\(fates)")
@@ -96,13 +102,14 @@ import Testing
     ("seed=32144 fast", ":partition 1 2 | 3 4 5\n2p\n}}3t:settle\n4p\n:settle\nC:settle\n", "it waited 299 ms for a majority"),
   ])
   func aRowAddsUpTheWaitsForOneThing(cluster: String, keys: String, expected: String) throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster, rules: .current)).run))
     driver.type(keys)
     #expect(driver.picture(180, 50).contains(expected), "\(driver.picture(180, 50))")
   }
 
   @Test func aRivalBehindAPartitionIsNoCollision() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=34066 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=34066 recommended", rules: .current)).run))
     driver.type(":partition 1 2 | 3 4 5\n2p\n}}}K4p\n:reconnect 1 3\n:reconnect 2 3\nL")
     #expect(driver.picture(180, 50).contains("S4 and S5 were cut off"), "\(driver.picture(180, 50))")
   }
@@ -112,7 +119,7 @@ import Testing
     ("seed=1 recommended", ":isolate 1\n:propose 1 a\n:propose 3 b\n}}:wait 4000\n"),
   ])
   func aLongStepIsToldByOneMoment(cluster: String, keys: String) throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster, rules: .current)).run))
     driver.type(keys)
     let picture = driver.picture(180, 50)
     let news = try #require(driver.application.context().news)
@@ -126,20 +133,22 @@ import Testing
   }
 
   @Test func aSlowLinkIsNotBlamedForAnElection() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=38122 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=38122 recommended", rules: .current)).run))
     driver.type(":slow 5 200\n:crash 4\n:propose 3 x\n}}}:transfer 3\n:propose 2 y\n}}")
     #expect(driver.picture(150, 45).contains(/y S2 .*waiting\n/), "\(driver.picture(150, 45))")
   }
 
   @Test func theNoticeOfACommitTakesADelay() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=40067 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=40067 recommended", rules: .current)).run))
     driver.type(":isolate 1\n:propose 1 old\n:propose 2 new\n}:reconnect 1>2 1>3\n:step 170\n:heal\n}}}")
     #expect(driver.picture(150, 45).contains(/9 ?▲ ?10 ?✓/), "\(driver.picture(150, 45))")
   }
 
   /// For the cases that depend on an exact schedule, in which the proposer votes too.
   private func driverWithFormerRules(_ words: String) throws -> ScreenDriver {
-    var settings = try ScenarioSettings.parse("cluster recommended " + words).forNewCluster()
+    var settings = try ScenarioSettings.parse("cluster recommended " + words, rules: .current).forNewCluster()
     settings.rules = .release11
     return ScreenDriver(ClusterScreen(run: Start(clusterWithExactly: settings).run))
   }
@@ -151,7 +160,8 @@ import Testing
   }
 
   @Test func aRefusalToVoteNamesItsIndex() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=41052 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=41052 recommended", rules: .current)).run))
     driver.type(":contend 2 a 3 b\n}")
     let picture = driver.picture(150, 45)
     #expect(picture.contains("abstain") && !picture.contains(" for  "), "\(picture)")
@@ -174,7 +184,8 @@ import Testing
   }
 
   @Test func aRefusedVoteIsNotBlamedOnThePreVote() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=29003 recommended", rules: .current)).run))
     driver.type(":contend 2 y 4 x\n}}K}}W")
     let picture = driver.picture(180, 70)
     #expect(picture.contains("would grant S2 its pre-vote") && !picture.contains("would refuse"), "\(picture)")
@@ -235,7 +246,7 @@ import Testing
       settle
       """
     let driver = try presenter()
-    try driver.application.load(scenario: script, from: "talk")
+    try driver.application.load(scenario: script.withCurrentRules, from: "talk")
     #expect(story(driver, key: "}", count: 20).count { $0.hasPrefix("S1 crashes.") } == 1)
   }
 

@@ -20,7 +20,7 @@ import UserFiles
   }
 
   private func driver(_ words: String = "fast", after keys: String) throws -> ScreenDriver {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + words)).run))
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + words, rules: .current)).run))
     driver.type(keys)
     return driver
   }

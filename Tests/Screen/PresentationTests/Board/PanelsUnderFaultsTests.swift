@@ -7,7 +7,7 @@ import UserFiles
 
 @Suite("The panels under faults and with little room") struct PanelsUnderFaultsTests {
   private func screen(_ cluster: String, _ commands: String) throws -> ScreenDriver {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster, rules: .current)).run))
     for line in commands.split(separator: "; ") { driver.command(String(line)) }
     return driver
   }
@@ -15,7 +15,7 @@ import UserFiles
   /// Opens a scenario and jumps to its end, so that all of its events are one step.
   private func end(of scenario: String) throws -> ScreenDriver {
     let text = scenario.replacing("; ", with: "\n")
-    let start = Start(scenario: try Scenario.parse(text, file: "test"), file: "test")
+    let start = Start(scenario: try Scenario.parse(text, file: "test", rules: .current), file: "test")
     var screen = ClusterScreen(run: start.run)
     screen.adopt(start.script)
     let driver = ScreenDriver(screen)
@@ -74,13 +74,13 @@ import UserFiles
 
   @Test func finishedTalliesGiveWayToAnOpenOne() throws {
     let commits = "abcdefghij".map { "propose 1 \($0); settle; " }.joined()
-    let words = try end(of: "cluster nodes=5 fast rules=0.14; campaign 1; settle; \(commits)propose 2 z").words()
+    let words = try end(of: "cluster nodes=5 fast; campaign 1; settle; \(commits)propose 2 z").words()
     #expect(words.contains("index 11 j") && words.contains("index 12 z") && !words.contains("not drawn"), "\(words)")
   }
 
   @Test func wideLogsCountTheTalliesThatAreLeftOut() throws {
     let logs = (1...3).map { "given log \($0) a t1 ✓ (p) (q) (r) (s)" }.joined(separator: "; ")
-    let driver = try end(of: "cluster nodes=3 fast rules=0.14; " + logs)
+    let driver = try end(of: "cluster nodes=3 fast; " + logs)
     let shaded = GlyphSet.unicode.painted(in: try ThemeLibrary { _ in nil }.theme(named: "dark"))
     let picture = driver.picture(80, 24, glyphs: shaded)
     #expect(picture.contains("not drawn: 2 tallies"), "\(picture)")

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("What the screen says is true, and tells what comes next") struct SayLessTests {
   private func screen(_ cluster: String, _ commands: String) throws -> ScreenDriver {
-    let settings = try ScenarioSettings.parse("cluster drop-when-down " + cluster)
+    let settings = try ScenarioSettings.parse("cluster drop-when-down " + cluster, rules: .current)
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     for line in commands.split(separator: "; ") { driver.command(String(line)) }
     return driver

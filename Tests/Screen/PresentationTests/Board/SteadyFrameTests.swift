@@ -83,7 +83,7 @@ import Testing
     ("recommended direct off", "recommended -direct"),
   ])
   func theStatusLineNamesTheMode(words: String, name: String) throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + words)).run))
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + words, rules: .current)).run))
     driver.type("|\n")
     let status = driver.picture(80, 24).prefix { $0 != "\n" }
     #expect(status.contains("  \(name)  "))

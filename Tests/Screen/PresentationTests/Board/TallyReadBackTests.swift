@@ -16,7 +16,8 @@ import Testing
     // wider than its panel.
     for seed in Seeds.chosen(usual: 200, sample: [3, 4, 10, 70, 129]) {
       let mode = ["fast", "recommended", "classic"][Int(seed % 3)]
-      let settings = try ScenarioSettings.parse("cluster nodes=\([5, 5, 3, 7][Int(seed / 3 % 4)]) seed=\(seed) \(mode) drop-when-down")
+      let settings = try ScenarioSettings.parse(
+        "cluster nodes=\([5, 5, 3, 7][Int(seed / 3 % 4)]) seed=\(seed) \(mode) drop-when-down", rules: .current)
       let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
       var keys = EverydayKeys(seed: seed)
       var typed = ""

@@ -16,7 +16,7 @@ import Testing
   private static let stories = ["p\n", "P", "p\n}}K", "p\nK", ":partition 1 2\n2p\n4p\n"]
 
   private func opening(_ mode: String, seed: UInt64) throws -> ScreenDriver {
-    let settings = try ScenarioSettings.parse("cluster nodes=5 seed=\(seed) \(mode) drop-when-down")
+    let settings = try ScenarioSettings.parse("cluster nodes=5 seed=\(seed) \(mode) drop-when-down", rules: .current)
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     driver.application.isAnimationEnabled = true
     return driver

@@ -47,12 +47,12 @@ import Testing
   }
 
   @Test func aLoadInAnOpenedScenarioShowsProgress() throws {
-    let text = "campaign 1\nsettle\nload 300\n"
+    let text = "campaign 1\nsettle\nload 300\n".withCurrentRules
     try driver.application.open(scenario: text, from: "a.fastraft")
     #expect(driver.words().contains("Opening a.fastraft"))
     driver.wait(30)
     driver.type("G")
-    var expected = ScenarioRunner(scenario: try Scenario.parse(text, file: "a"), file: "a")
+    var expected = ScenarioRunner(scenario: try Scenario.parse(text, file: "a", rules: .current), file: "a")
     expected.runToEnd()
     #expect(driver.application.run.stateDigest() == expected.run.stateDigest())
   }

@@ -46,7 +46,7 @@ import Testing
       driver.command("save a")
       var text = ""
       for case .save(_, let saved) in driver.effects() { text = saved }
-      let opened = Start(scenario: try Scenario.parse(text, file: "a"), file: "a")
+      let opened = Start(scenario: try Scenario.parse(text, file: "a", rules: .current), file: "a")
       let hasSameEvents = facts(of: opened.run) == facts(of: driver.application.run)
       #expect(opened.problem == nil, "seed \(seed)")
       #expect(hasSameEvents, "seed \(seed):\n\(text)")

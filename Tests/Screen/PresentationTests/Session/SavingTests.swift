@@ -36,7 +36,7 @@ import Testing
     driver.type("p\n}K}}}" + travel + ":save\n\n")
     let file = try #require(savedFile(driver))
     let run = driver.application.run
-    let start = Start(scenario: try Scenario.parse(file.text, file: file.path), file: file.path)
+    let start = Start(scenario: try Scenario.parse(file.text, file: file.path, rules: .current), file: file.path)
     #expect(start.title == file.path)
     #expect(start.run.stateDigest() == run.stateDigest())
     #expect(start.run.eventCount == run.eventCount)

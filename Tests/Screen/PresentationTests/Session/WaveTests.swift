@@ -9,7 +9,8 @@ import Testing
 
 @Suite("Stepping by message delay") struct WaveTests {
   private func presenter(_ cluster: String = "fast") throws -> ScreenDriver {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=1 " + cluster)).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=1 " + cluster, rules: .current)).run))
     driver.type("v")
     return driver
   }

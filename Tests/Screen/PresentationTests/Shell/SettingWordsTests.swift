@@ -40,7 +40,8 @@ import Testing
     let driver = ScreenDriver.opening()
     driver.command("new nodes=3 jitter=0 round-trips=70ms,140 ms,0.08s")
     #expect(driver.application.run.settings.latencyMatrix[2] == [70_000, 40_000, 0])
-    #expect(try Scenario.parse("cluster nodes=3 round-trips=70,140,80", file: "old").settings.latencyMatrix[2] == [70, 40, 0])
+    #expect(
+      try Scenario.parse("cluster nodes=3 round-trips=70,140,80", file: "old", rules: .current).settings.latencyMatrix[2] == [70, 40, 0])
   }
 
   @Test(arguments: [("figure 8", "Figure 8: entries of older terms"), ("Figure 2", "Figure 2: what a server remembers")])

@@ -86,7 +86,7 @@ import Testing
     let driver = ScreenDriver.opening()
     try driver.application.load(scenario: "cluster nodes=3 tick=100 latency=20000 round-trips=70,140,80\n", from: "old")
     #expect(driver.words(120, 36).contains("old:1: a time without a unit is in microseconds, which gives tick=100us latency=20ms"))
-    let saved = try Scenario.parse(try driver.save() + "tick\n", file: "new")
+    let saved = try Scenario.parse(try driver.save() + "tick\n", file: "new", rules: .ofUnmarkedFiles)
     #expect(saved.warnings.count == 1 && saved.settings == driver.application.run.settings)
   }
 }

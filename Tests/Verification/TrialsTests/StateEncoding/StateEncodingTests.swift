@@ -42,14 +42,14 @@ struct StateEncodingTests {
   }
 
   private static func leaseholder() throws -> Leadership {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 timed-leases"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 timed-leases", rules: .current))
     for line in ["campaign 1", "settle", "tick", "deliver all", "deliver all"] { try run.perform(line: line) }
     return try #require(run.cluster.running(1)?.replica.leadership)
   }
 
   /// The states of a proposer that has some copies, and of a leader that holds a read for it.
   private static func directStates() throws -> [Any] {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 tuned direct checkquorum lease-reads"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 tuned direct checkquorum lease-reads", rules: .current))
     for line in ["campaign 1", "settle", "propose 2 x", "deliver 2>1", "deliver all 1>2", "read 1 k"] { try run.perform(line: line) }
     let append = try #require(run.cluster.network.messages.first { $0.message.release != nil }).message
     let leadership = try #require(run.cluster.running(1)?.replica.leadership)
@@ -59,7 +59,7 @@ struct StateEncodingTests {
 
   /// The states of a leader that has moved one loser and cannot move another yet, and of their proposer.
   private static func moveStates() throws -> [Any] {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 recommended"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 recommended", rules: .current))
     let lines = ["campaign 1", "settle", "propose 1 x", "propose 2 y", "deliver 2>1", "transfer 3", "propose 2 z", "deliver all 2>1"]
     for line in lines { try run.perform(line: line) }
     return [try #require(run.cluster.running(1)?.replica.leadership), try #require(run.cluster.running(2)?.replica.proposer)]
@@ -108,7 +108,7 @@ struct StateEncodingTests {
 
   /// S2 resends a forward, S3's snapshot is under way, every node has rejected a change, and S4 has a habit.
   private static func clusterWithBooks() throws -> Cluster {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 recommended vetoes"))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 recommended vetoes", rules: .current))
     let lines =
       "configure 4 reuses-contexts=on; crash 4; restart 4; campaign 1; settle; crash 3; propose 1 a; settle; compact 1; add 6; wait 50ms; "
       + "restart 3; play until messages 1 MsgSnap; fast off; propose 2 b; tick 2"

@@ -144,7 +144,7 @@ import Trials
   @Test("A run that diverges with bootstrapped members is reported, but its commands can still be traced")
   func diverged() throws {
     let text = "cluster nodes=3 classic message=0\ncampaign 1\nsettle\nadd 4\nsettle\npropose 4 a\nsettle\n"
-    let scenario = try Scenario.parse(text, file: "f")
+    let scenario = try Scenario.parse(text, file: "f", rules: .current)
     var runner = ScenarioRunner(scenario: scenario, file: "f")
     runner.runToEnd()
     // Tracing replays the run on a bootstrapped cluster. With one entry per message, the new node needs extra messages to receive the

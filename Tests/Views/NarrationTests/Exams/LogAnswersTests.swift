@@ -57,7 +57,7 @@ import Testing
   }
 
   @Test func aGivenTermRulesOutLaterLeaders() throws {
-    let scenario = try Scenario.parse("given logs 12 11 11\ngiven term 1 2\n", file: "f")
+    let scenario = try Scenario.parse("given logs 12 11 11\ngiven term 1 2\n", file: "f", rules: .current)
     #expect(LogAnswers(completing: scenario.settings).isImpossible)
   }
 

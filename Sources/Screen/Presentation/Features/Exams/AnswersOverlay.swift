@@ -29,7 +29,7 @@ struct AnswersOverlay: TextDialog {
   }
 
   func outcomes(_ context: RenderContext) -> [Action: [ScreenAction]] {
-    guard let history = answers.history, let scenario = try? Scenario.parse(history.text, file: "history") else {
+    guard let history = answers.history, let scenario = try? Scenario.parse(history.text, file: "history", rules: .current) else {
       return [.choose: [.close, .open(LogsPrompt(text: figure))]]
     }
     return [.choose: [.close] + OpenJob(runner: ScenarioRunner(scenario: scenario, file: "history"), file: nil).start()]

@@ -21,7 +21,9 @@ struct LessonChoice {
     }
     self.item = item
     var lesson: Lesson
-    do { lesson = try Lesson.parse(item.text, file: item.file) } catch { throw CommandFailure(.impossible, error.description) }
+    do { lesson = try Lesson.parse(item.text, file: item.file, rules: .ofUnmarkedFiles) } catch {
+      throw CommandFailure(.impossible, error.description)
+    }
     if let rules { lesson.settings.rules = rules }
     do { playback = try LessonPlayback(lesson, file: item.file) } catch { throw CommandFailure(.impossible, error.description) }
     do { position = try playback.stop(named: page ?? "1") } catch { throw CommandFailure(.impossible, error.description) }

@@ -57,7 +57,7 @@ extension ClusterScreen {
     var item: Course.Item?
     if case .lesson(let name)? = copy.origin { item = course.item(.lesson, named: name) }
     guard let source = copy.lessonSource.isEmpty ? item?.text : copy.lessonSource else { return false }
-    guard var lesson = try? Lesson.parse(source, file: "copy") else { return false }
+    guard var lesson = try? Lesson.parse(source, file: "copy", rules: .ofUnmarkedFiles) else { return false }
     // A built-in lesson has newer rules after an upgrade.
     lesson.settings.rules = run.mainSettings.rules
     guard let playback = try? LessonPlayback(lesson, file: "copy"), run.begins(like: playback.run) else { return false }

@@ -21,7 +21,9 @@ extension PlaceCopy {
   }
 
   private var openedScript: ScenarioScript? {
-    guard !scenarioSource.isEmpty, let scenario = try? Scenario.parse(scenarioSource, file: "copy") else { return nil }
+    guard !scenarioSource.isEmpty, let scenario = try? Scenario.parse(scenarioSource, file: "copy", rules: .ofUnmarkedFiles) else {
+      return nil
+    }
     return Start(scenario: scenario, file: title ?? "copy").script
   }
 

@@ -37,7 +37,7 @@ extension ClusterScreen {
   /// Opens a scenario that was read from a file.
   package mutating func load(scenario text: String, from file: String) throws(ScenarioError) {
     if let refusal = session.refusalToReplace { return dispatch(refusal) }
-    let scenario = try Scenario.parse(text, file: file)
+    let scenario = try Scenario.parse(text, file: file, rules: .ofUnmarkedFiles)
     var runner = ScenarioRunner(scenario: scenario, file: file)
     runner.runToEnd()
     show(runner)
@@ -46,7 +46,7 @@ extension ClusterScreen {
   /// The same, but a long scenario runs between frames.
   package mutating func open(scenario text: String, from name: String, file: SourceFile? = nil) throws(ScenarioError) {
     if let refusal = session.refusalToReplace { return dispatch(refusal) }
-    let runner = ScenarioRunner(scenario: try Scenario.parse(text, file: name), file: name)
+    let runner = ScenarioRunner(scenario: try Scenario.parse(text, file: name, rules: .ofUnmarkedFiles), file: name)
     perform(OpenJob(runner: runner, file: file).start())
   }
 

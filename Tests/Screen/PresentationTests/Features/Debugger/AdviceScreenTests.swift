@@ -5,14 +5,16 @@ import Testing
 
 @Suite("The advice that W shows") struct AdviceScreenTests {
   @Test func aSpareNodeIsNotBlamedForAClosedFastTrack() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=35110 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=35110 recommended", rules: .current)).run))
     driver.type("K2p\n3p\n}}")
     let answer = driver.application.run.whyNot(.fastTrack).lines.joined(separator: "\n")
     #expect(answer.contains("without a current leader") && answer.contains("Waiting is enough"), "\(answer)")
   }
 
   @Test(arguments: ["", ":restart 2\n"]) func aNodeKnowsWhatItHasApplied(ending: String) throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=38100 recommended")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=38100 recommended", rules: .current)).run))
     driver.type(":put 2 k 1\n}}:crash 2\n:settle\n" + ending)
     let answer = driver.application.run.whyNot(.lag(2)).lines.joined(separator: "\n")
     #expect(answer.contains("has applied index 2, but") && !answer.contains("does not know"), "\(answer)")
@@ -38,7 +40,8 @@ import Testing
   }
 
   @Test func aSlowLinkIsNotBlamedForAnOutdatedLog() throws {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster nodes=4 seed=31988 fast")).run))
+    let driver = ScreenDriver(
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster nodes=4 seed=31988 fast", rules: .current)).run))
     driver.type(":slow 4 150\n:propose 2 x\n}}}:read 3 k\n}}}:settle\n:cut 1>2\n:propose 2 y\n}}}}:wait 3000\n")
     let answer = driver.application.run.whyNot(.elect(2)).lines.joined(separator: "\n")
     #expect(answer.contains("a more up-to-date log") && !answer.contains("could win"), "\(answer)")

@@ -53,7 +53,7 @@ import Testing
   }
 
   private func life(of name: String, after keys: String, in cluster: String) throws -> RequestLife {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster, rules: .current)).run))
     driver.type(keys)
     let run = driver.application.run
     return try #require(run.requestID(named: name).flatMap(run.life))

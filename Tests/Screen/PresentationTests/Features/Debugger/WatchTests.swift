@@ -75,7 +75,7 @@ import Testing
 
   @Test func aScriptThatItsWatchCutShortIsSavedExactly() throws {
     let text = "# Title\nwatch elected\n# A caption\nwait 10s\nwatch off\nwait 50\n"
-    let start = Start(scenario: try Scenario.parse(text, file: "talk"), file: "talk")
+    let start = Start(scenario: try Scenario.parse(text, file: "talk", rules: .current), file: "talk")
     let saved = try Run.passing(try #require(start.script).savedText(of: start.run, isTalk: false))
     #expect(saved.cluster.time < 3_000_000)
     #expect(saved.allInputs == start.run.allInputs)

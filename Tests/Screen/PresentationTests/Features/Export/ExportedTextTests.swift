@@ -104,7 +104,7 @@ import Testing
 
   @Test func lessonPages() throws {
     let source = "# Title\nteaches escaping\npage One\ncampaign 1\nsettle\n| {S1|leader} leads.\n"
-    var lesson = try Lesson.parse(source, file: "lesson")
+    var lesson = try Lesson.parse(source, file: "lesson", rules: .current)
     let reference = WebPageExport.text(of: try LessonPlayback(lesson, file: "lesson"))
     for seed in 0..<3 {
       (lesson.title, lesson.pages[0].title) = (text(seed: seed), text(seed: seed + 3))

@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct LessonFileTests {
   private func page(of text: String) throws -> String {
-    WebPageExport.text(of: try LessonPlayback(Lesson.parse(text, file: "long"), file: "long"))
+    WebPageExport.text(of: try LessonPlayback(Lesson.parse(text, file: "long", rules: .current), file: "long"))
   }
 
   private func byteCount(pageCount: Int) throws -> Int {

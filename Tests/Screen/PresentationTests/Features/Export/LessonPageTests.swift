@@ -27,7 +27,7 @@ struct LessonPageTests {
       | It takes {two|delays}.
 
       """
-    let lesson = try LessonPlayback(Lesson.parse(text, file: "votes"), file: "votes")
+    let lesson = try LessonPlayback(Lesson.parse(text, file: "votes", rules: .current), file: "votes")
     let script = """
       const seen = [text("#card"), text("#stage .cluster").match(/vote x/g).length, text("#pages")];
       press("a");
@@ -60,7 +60,7 @@ struct LessonPageTests {
       | {S1|leader} has many messages to handle.
 
       """
-    let lesson = try LessonPlayback(Lesson.parse(text, file: "crowd"), file: "crowd")
+    let lesson = try LessonPlayback(Lesson.parse(text, file: "crowd", rules: .current), file: "crowd")
     let script = """
       const boxes = (query) => [...document.querySelectorAll(`#stage .cluster ${query}`)].map((node) => node.getBoundingClientRect());
       const labels = boxes("[data-target^=message] rect");

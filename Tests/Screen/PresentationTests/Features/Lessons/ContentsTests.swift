@@ -76,7 +76,7 @@ import Testing
   @Test func theUsersOwnLessonsAreSearchedInAnyAlphabet() throws {
     let text = "# Wahl\nteaches x\npage Anfang\n| Die „Übergabe“ beginnt.\n"
     var course = Course()
-    course.add(Course.Item(try Lesson.parse(text, file: "wahl"), name: "wahl", file: "wahl", text: text))
+    course.add(Course.Item(try Lesson.parse(text, file: "wahl", rules: .current), name: "wahl", file: "wahl", text: text))
     #expect(ContentsSearch(course).rows(matching: "übergabe").compactMap { $0.page?.title } == ["Anfang"])
   }
 

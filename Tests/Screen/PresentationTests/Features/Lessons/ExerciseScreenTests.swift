@@ -65,7 +65,7 @@ import Testing
       after.dispatch(.line("given"))
       try #require(after.eventCount == 0, "event \(event): \(after.session.notice?.text ?? "")")
       #expect(logs(after) == logs(before), "event \(event)")
-      #expect(try Scenario.parse(after.run.sessionText(), file: "saved").settings == after.run.settings)
+      #expect(try Scenario.parse(after.run.sessionText(), file: "saved", rules: .current).settings == after.run.settings)
     }
   }
 

@@ -9,7 +9,9 @@ import Testing
 @Suite("Handing in on the screen") struct HandInScreenTests {
   private let playback: LessonPlayback
 
-  init() throws { playback = try LessonPlayback(Lesson.parse(SourceTree.text("Web/example.lesson"), file: "l"), file: "l") }
+  init() throws {
+    playback = try LessonPlayback(Lesson.parse(SourceTree.text("Web/example.lesson"), file: "l", rules: .current), file: "l")
+  }
 
   /// Opens the lesson as the terminal program opens a file.
   private func start(page: Int, progress: String) -> ScreenDriver {

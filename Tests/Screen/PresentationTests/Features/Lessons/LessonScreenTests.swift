@@ -10,7 +10,7 @@ import Testing
 
 extension ScreenDriver {
   convenience init(lessonText: String, isAnimated: Bool = false, keys: KeyMap = .standard) throws {
-    let playback = try LessonPlayback(try Lesson.parse(lessonText, file: "l"), file: "l")
+    let playback = try LessonPlayback(try Lesson.parse(lessonText, file: "l", rules: .current), file: "l")
     self.init(ClusterScreen(lesson: playback, themeName: "dark", themeNames: ["dark"], isMouseOn: true, keyMap: keys))
     application.isAnimationEnabled = isAnimated
     _ = picture(80, 24)

@@ -65,7 +65,7 @@ import Testing
     }
     #expect(run.cluster.commits.records.map(\.tag).suffix(3) == ["first", "second", "-S250"])
     #expect(run.cluster.network.cutLinks == Link.both(3, 250))
-    var runner = ScenarioRunner(scenario: try Scenario.parse(run.journalText(), file: "saved"), file: "saved")
+    var runner = ScenarioRunner(scenario: try Scenario.parse(run.journalText(), file: "saved", rules: .current), file: "saved")
     _ = runner.runToEnd()
     #expect(runner.run.stateDigest() == run.stateDigest())
     // Test share tokens on a new, short run, because the run above has too many recorded steps to fit in a token.

@@ -176,7 +176,7 @@ extension ScreenDriver {
 
   @Test func anEarlierReleasesAutosaveOpensAtItsCursor() throws {
     let text = "# Unsaved session\ncluster nodes=3\ncampaign 1\ncrash 2\n"
-    #expect(Start(scenario: try Scenario.parse(text, file: "old"), file: "old").run.cursor == 2)
-    #expect(Start(scenario: try Scenario.parse(text + "# cursor=1\n", file: "old"), file: "old").run.cursor == 1)
+    #expect(Start(scenario: try Scenario.parse(text, file: "old", rules: .ofUnmarkedFiles), file: "old").run.cursor == 2)
+    #expect(Start(scenario: try Scenario.parse(text + "# cursor=1\n", file: "old", rules: .ofUnmarkedFiles), file: "old").run.cursor == 1)
   }
 }

@@ -11,7 +11,7 @@ import Testing
   ]
 
   private func presenting(_ cluster: String) throws -> ScreenDriver {
-    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster)).run))
+    let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster " + cluster, rules: .current)).run))
     driver.application.present(true)
     return driver
   }

@@ -22,7 +22,7 @@ import Testing
   @Test(arguments: [3, 5, 7], [false, true]) func loneRequestsAndCollisions(nodes: Int, collides: Bool) throws {
     var laneCount = 0
     for seed in Seeds.range(usual: 40, sample: 4) {
-      let settings = try ScenarioSettings.parse("cluster nodes=\(nodes) seed=\(seed) \(Self.modes[Int(seed % 4)])")
+      let settings = try ScenarioSettings.parse("cluster nodes=\(nodes) seed=\(seed) \(Self.modes[Int(seed % 4)])", rules: .current)
       let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
       let proposer = 1 + Int(seed / 4) % nodes
       driver.command(collides ? "contend \(2 + Int(seed / 4) % (nodes - 2)) x \(nodes) y" : "propose \(proposer) x")

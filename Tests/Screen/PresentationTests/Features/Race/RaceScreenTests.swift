@@ -15,7 +15,7 @@ import Testing
 
   @Test("One key switches between the paper's rules and the recommended settings", arguments: [false, true])
   func modes(startsRecommended: Bool) throws {
-    let settings = try ScenarioSettings.parse(startsRecommended ? "cluster recommended" : "cluster fast")
+    let settings = try ScenarioSettings.parse(startsRecommended ? "cluster recommended" : "cluster fast", rules: .current)
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     driver.type("FPLE")
     for isRecommended in [startsRecommended, !startsRecommended, startsRecommended] {
@@ -50,7 +50,8 @@ import Testing
   }
 
   @Test("Sites are named, and short times have decimals") func sites() throws {
-    let settings = try ScenarioSettings.parse(#"cluster nodes=3 direct jitter=0 sites="Ash","Bay 2","Cay" round-trips=600,900,900"#)
+    let settings = try ScenarioSettings.parse(
+      #"cluster nodes=3 direct jitter=0 sites="Ash","Bay 2","Cay" round-trips=600,900,900"#, rules: .current)
     let driver = ScreenDriver(ClusterScreen(run: Start(newCluster: settings).run))
     #expect(["Ash", "Bay 2", "Cay"].allSatisfy(driver.shows))
     driver.type("FLE")

@@ -21,7 +21,7 @@ import Testing
 
   @Test("A lost race is not blamed on the leader's proposing, which both lanes share") func leaderProposes() throws {
     let text = "cluster nodes=3 seed=764 fast inflight=1 tuned\ncampaign 1\nsettle\nadd 5\nstep 5\ncampaign 1\npropose 1 u"
-    var run = Run(settings: try Scenario.parse(text, file: "race").settings)
+    var run = Run(settings: try Scenario.parse(text, file: "race", rules: .current).settings)
     for line in text.split(separator: "\n").dropFirst() { _ = try run.perform(line: String(line)) }
     let driver = ScreenDriver(ClusterScreen(run: run))
     driver.type("FLLLLLLE")

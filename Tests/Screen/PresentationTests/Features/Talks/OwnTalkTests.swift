@@ -103,7 +103,7 @@ import Testing
     driver.type("\"")
     driver.press(.paste(String(repeating: "long ", count: 500)), .enter)
     #expect(driver.shows("expected at most 2000") && driver.application.topOverlayName == "a prompt")
-    #expect(throws: ScenarioError.self) { try Scenario.parse("caption " + String(repeating: "x", count: 2001), file: "a") }
+    #expect(throws: ScenarioError.self) { try Scenario.parse("caption " + String(repeating: "x", count: 2001), file: "a", rules: .current) }
   }
 
   @Test func aFileMayMixCaptionsWithCommentsAndExhibits() throws {

@@ -1,4 +1,5 @@
 import Lessons
+import Raft
 import Runs
 import Simulation
 import TerminalUI
@@ -37,7 +38,7 @@ extension ScreenDriver {
 
   private static let five = """
     # Five slides
-    cluster nodes=5 seed=1 fast
+    cluster nodes=5 seed=1 fast rules=\(Release.current.name)
     campaign 1
     settle
     caption One
@@ -159,13 +160,14 @@ extension ScreenDriver {
     "settle\npropose 2 x to 3 4\nplay until committed any x",
   ])
   func aCaptionFitsAtEveryEvent(commands: String) throws {
-    let start = Start(scenario: try Scenario.parse("campaign 1\n\(commands)\ncaption End\n", file: "a"), file: "a")
+    let start = Start(
+      scenario: try Scenario.parse("campaign 1\n\(commands)\ncaption End\n".withCurrentRules, file: "a", rules: .current), file: "a")
     for event in 0..<start.run.eventCount {
       var editor = try ScriptEditor(start.script, of: start.run, title: "")
       editor.go(to: Bookmark(branch: 0, event: event))
       try editor.add(CaptionLine(.caption, "Here"))
       #expect(commands.matches(of: /# \w/).allSatisfy { editor.script.source.contains(String($0.output)) })
-      let opened = Start(scenario: try Scenario.parse(editor.script.source, file: "a"), file: "a")
+      let opened = Start(scenario: try Scenario.parse(editor.script.source, file: "a", rules: .current), file: "a")
       #expect(opened.run.allInputs == start.run.allInputs && opened.script?.captionedEvents == [event, start.run.eventCount])
     }
   }
@@ -256,17 +258,20 @@ extension ScreenDriver {
     #expect(driver.effects() == [.removeCopy(path: "/zebra"), .open(path: "/zebra")])
   }
 
-  @Test func aTalkAndACopyOfRelease12Open() throws {
-    let text = try SourceTree.text("Tests/Compatibility/52a4ef73/talk.fastraft")
+  @Test(arguments: ["52a4ef73", "322085bb"]) func aReleasedTalkAndCopyOpen(release: String) throws {
+    let text = try SourceTree.text("Tests/Compatibility/\(release)/talk.fastraft")
     let talk = try ScreenDriver.opening(file: text)
     #expect(talk.application.slides.map { "\($0.title)/\($0.note)" } == ["Two rivals, Zoë/Pause here", "The second slide/"])
     #expect(try talk.save() == text)
-    let copy = try SourceTree.text("Tests/Compatibility/52a4ef73/kept.place")
-    let kept = try ScreenDriver.reopening(copy)
+    let kept = try ScreenDriver.reopening(try SourceTree.text("Tests/Compatibility/\(release)/kept.place"))
     #expect(
       kept.application.run.branches.map(\.eventCount) == [51, 42] && kept.application.session.bookmark == Bookmark(branch: 1, event: 42))
     let saved = try ScreenDriver.opening(file: try kept.save()).application
     #expect(saved.slides.map(\.title) == ["Kept words"] && saved.run.stateDigest() == kept.application.run.stateDigest())
+  }
+
+  @Test func aCopyOfRelease12KeepsTheCaptionsOfEachBranch() throws {
+    let copy = try SourceTree.text("Tests/Compatibility/52a4ef73/kept.place")
     // One caption on the main branch, where the other does not follow it.
     let both = try ScreenDriver.reopening(copy + ": caption 0 50 RWxkZXI Tm90ZQ\n")
     #expect(both.captions == ["Kept words"] && both.application.scriptText?.hasSuffix("caption Elder\n# left out: note Note\n") == true)

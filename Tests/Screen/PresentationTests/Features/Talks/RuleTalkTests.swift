@@ -130,7 +130,7 @@ import Testing
     ("cluster break=M2\ncampaign 1\nshow rule-on", "t:3: nothing to show"),
     ("cluster break=M2\ncampaign 1\n# One\nshow rule-on\n# Two\nshow rule-on", "t:6: a second show rule-on"),
   ]) func aMisplacedRepetitionIsRefused(text: String, message: String) {
-    let error = #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "t") }
+    let error = #expect(throws: ScenarioError.self) { try Scenario.parse(text, file: "t", rules: .current) }
     #expect(error?.description.hasPrefix(message) == true)
   }
 }

@@ -31,7 +31,7 @@ import Testing
   private func talk(_ text: String = script) throws -> ScreenDriver {
     let driver = ScreenDriver.opening()
     driver.type("v")
-    try driver.application.load(scenario: text, from: "talk")
+    try driver.application.load(scenario: text.withCurrentRules, from: "talk")
     return driver
   }
 
@@ -160,7 +160,7 @@ import Testing
 
   @Test(arguments: [("show logs", "expected results, race, forecast or rule-on"), ("show race", "a race needs the fast track")])
   func aWrongShowLineIsReported(line: String, problem: String) {
-    let error = #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3 classic\n\(line)", file: "t") }
+    let error = #expect(throws: ScenarioError.self) { try Scenario.parse("cluster nodes=3 classic\n\(line)", file: "t", rules: .current) }
     #expect(error?.line == 2)
     #expect(error?.description.contains(problem) == true)
   }
@@ -169,7 +169,7 @@ import Testing
   func aLessonShowsTheSameExhibits(exhibit: String, text: String) throws {
     let source =
       "# T\nteaches x\ncluster nodes=5 fast\npage P\ncampaign 1\nsettle\npropose 2 x\nsettle\nshow \(exhibit)\n| {S1|leader} leads."
-    let playback = try LessonPlayback(try Lesson.parse(source, file: "l"), file: "l")
+    let playback = try LessonPlayback(try Lesson.parse(source, file: "l", rules: .current), file: "l")
     let driver = ScreenDriver(ClusterScreen(lesson: playback, themeName: "dark", themeNames: [], isMouseOn: false, keyMap: .standard))
     #expect(driver.slide.contains(text))
     #expect(driver.slide.contains("S1 leads."))

@@ -3,6 +3,7 @@ import Raft
 import Runs
 import Simulation
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Presentation
@@ -11,7 +12,7 @@ import Testing
   private func open(caption: [String]) throws -> ScreenDriver {
     let driver = ScreenDriver.opening()
     let comments = caption.map { "# \($0)\n" }.joined()
-    try driver.application.load(scenario: "# Title\ncampaign 1\nsettle\n\n\(comments)propose 2 x\n", from: "talk")
+    try driver.application.load(scenario: "# Title\ncampaign 1\nsettle\n\n\(comments)propose 2 x\n".withCurrentRules, from: "talk")
     return driver
   }
 
