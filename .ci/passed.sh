@@ -15,6 +15,13 @@ inputs_of() {
   settings | sed -n 's/^FASTRAFT_[A-Z_]*=//p'
   case $1 in
     main) printf '%s\n' . ../shared ;;
+    main-below-screen)
+      find Sources Tests -mindepth 1 -maxdepth 1 ! -name Apps ! -name Screen ! -name RepositoryTests
+      # The last three are embedded in BuiltInFiles.
+      printf '%s\n' ../shared Sources/Screen/Exports/WebPage themes Web/src/painter
+      # These tests reach any other file by a path from the root.
+      grep -rohE --include='*.swift' --exclude-dir={Apps,Screen,RepositoryTests} '"(Specification|[A-Za-z]+(/[^"\\]*|\.md))' Tests | tr -d '"'
+      ;;
     browser) printf '%s\n' Sources Packaging ;;
     server)
       # A library imports only from these two layers.
