@@ -118,7 +118,7 @@ var verification: [Target] {
 var simulator: [Target] {
   [
     Layer.simulator.module("Runs", ["BuiltInFiles", "Raft", "RaftRecording", "Simulation", "TextFormats"]),
-    Layer.simulator.module("Simulation", ["HistoryChecker", "Raft", "TextFormats"]),
+    Layer.simulator.module("Simulation", ["HistoryChecker", "Raft", "RaftCoding", "TextFormats"]),
   ]
 }
 

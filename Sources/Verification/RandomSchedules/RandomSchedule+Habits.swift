@@ -56,12 +56,17 @@ extension RandomSchedule {
     return .deliver(item.number)
   }
 
-  /// Loses a snapshot, so that its sender gets a report, and holds the next for longer than a leader waits without reports (rule D10).
+  /// Crashes the receiver of a snapshot, so that its sender is told of a success in vain, and holds the next for longer than a leader
+  /// waits without reports (rule D10).
   private mutating func slowDown(_ first: InFlightMessage) {
     let ticksMax: Int = 11 * cluster.settings.electionTicks
     let start: SimulatedNode? = cluster.node(first.sender)
     guard start?.habits.reportsSnapshots == true else { return }
-    add(.drop(first.number))
+    add(.crash(first.message.to, .beforeWrite))
+    add(.deliver(first.number))
+    persistAll(of: first.message.to)
+    if !isAlive(first.message.to) { add(.restart(first.message.to)) }
+    guard cluster.running(first.sender)?.replica.hearsSnapshotReports == true else { return }
     var heldIndexes: [LogIndex] = []
     // Any other transfer between the two would bring a report of its own.
     guard snapshots(on: first.link).isEmpty else { return }

@@ -36,6 +36,6 @@ extension RandomSchedule {
   }
 
   private mutating func requireHalt(of id: NodeID) {
-    if cluster.running(id)?.replica.haltReason == nil { fail(.lostStateUnnoticed(node: id)) }
+    if cluster.running(id)?.basicStatus.haltReason == nil { fail(.lostStateUnnoticed(node: id)) }
   }
 }

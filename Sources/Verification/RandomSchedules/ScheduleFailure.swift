@@ -38,6 +38,8 @@ package enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
   case snapshotRepeated(leader: NodeID, follower: NodeID)
   /// A leader appended a write at this index although its unapplied entries had reached the limit (rule D11).
   case uncommittedOverLimit(leader: NodeID, index: LogIndex)
+  /// Long after one stall of links that lose nothing, a write still waited much longer than before it (rule L1).
+  case congested(milliseconds: UInt64, usualMilliseconds: UInt64)
 
   package var description: String {
     switch self {
@@ -63,6 +65,8 @@ package enum ScheduleFailure: Hashable, Sendable, CustomStringConvertible {
       "\(nodeName(leader)) sends \(nodeName(follower)) a snapshot again while the first is on its way (rule D10)"
     case .uncommittedOverLimit(let leader, let index):
       "\(nodeName(leader)) appends index \(index) beyond its limit on uncommitted bytes (rule D11)"
+    case .congested(let milliseconds, let usual):
+      "long after a stall of half-full links, a write waits \(milliseconds) ms instead of \(usual) ms (rule L1)"
     case .unresolved(let value): "\(value) was proposed after the last fault but is not committed everywhere"
     }
   }

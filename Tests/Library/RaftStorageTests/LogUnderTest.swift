@@ -27,6 +27,7 @@ struct LogUnderTest: DurableStorage {
   }
 
   mutating func write(_ write: StorageWrite, mustSync: Bool) throws(StorageError) { try log.write(write, mustSync: mustSync) }
+  mutating func store(_ note: StorageNote) throws(StorageError) { try log.store(note) }
   func initialState() throws(StorageError) -> InitialState { try log.initialState() }
   func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
     try log.entries(from: first, to: end, sizeInBytesMax: sizeInBytesMax)

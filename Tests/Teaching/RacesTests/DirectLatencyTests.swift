@@ -17,7 +17,7 @@ import Testing
 
   @Test("On equal links, a lone follower waits half as long as in classic Raft") func equalLinks() throws {
     let comparison = try SiteComparison(table(siteCount: 5) { _, _ in 20 }.network(of: nil).network)
-    let expected: [TrackMode: UInt64] = [.classic: 40_000, .fast: 30_000, .tuned: 30_000, .acks: 30_000, .direct: 20_000]
+    let expected: [ComparedMode: UInt64] = [.classic: 40_000, .paper: 30_000, .tuned: 30_000, .acks: 30_000, .direct: 20_000]
     for (mode, wait) in expected { #expect(comparison[mode, leader: 0].microseconds == [20_000, wait, wait, wait, wait], "\(mode)") }
   }
 
@@ -44,7 +44,7 @@ import Testing
       }
       let network = try table.network(of: names).network
       let leader = try SiteComparison(network, modes: [.classic]).bestLeader(.classic)
-      for mode in [TrackMode.classic, .acks, .direct] {
+      for mode in [ComparedMode.classic, .acks, .direct] {
         let waits = try SiteComparison.measure(mode, on: network, leader: leader).microseconds
         for proposer in names.indices where proposer != leader {
           let error = Double(waits[proposer]) - Double(formula(mode, network, proposer: proposer, leader: leader))
@@ -55,7 +55,7 @@ import Testing
     }
   }
 
-  private func formula(_ mode: TrackMode, _ network: SiteNetwork, proposer: Int, leader: Int) -> UInt64 {
+  private func formula(_ mode: ComparedMode, _ network: SiteNetwork, proposer: Int, leader: Int) -> UInt64 {
     let delay = network.microseconds
     func quorum(_ size: Int, _ path: (Int) -> UInt64) -> UInt64 { delay.indices.map(path).sorted()[size - 1] }
     let majority = delay.count / 2 + 1

@@ -14,17 +14,17 @@ import Testing
     arguments: NetworkPlan.all)
   func follower(plan: NetworkPlan) {
     let row = compare(plan, .node(5))
-    #expect(row[.fast].committedCount == 12)
+    #expect(row[.paper].committedCount == 12)
     #expect(row[.classic].committedCount == 12)
     #expect(row[.classic].delaysAtLeader?.median == 3)
     #expect(row[.classic].delaysAtProposer?.median == 4)
     #expect(row[.classic].fastCount == 0)
-    #expect(row[.fast].delaysAtLeader?.median == 2)
-    #expect(row[.fast].delaysAtProposer?.median == 3)
-    #expect(row[.fast].fastCount == 12)
+    #expect(row[.paper].delaysAtLeader?.median == 2)
+    #expect(row[.paper].delaysAtProposer?.median == 3)
+    #expect(row[.paper].fastCount == 12)
     // The fast track needs more messages, because every node receives the proposal and votes.
-    #expect(row[.fast].messagesPerEntry > row[.classic].messagesPerEntry)
-    #expect(row[.fast].bytesPerEntry > row[.classic].bytesPerEntry)
+    #expect(row[.paper].messagesPerEntry > row[.classic].messagesPerEntry)
+    #expect(row[.paper].bytesPerEntry > row[.classic].bytesPerEntry)
   }
 
   @Test("Eager append is never slower than classic Raft or the published rule, for any proposer", arguments: NetworkPlan.all)
@@ -39,7 +39,7 @@ import Testing
       let classic = try #require(row[.classic].millisecondsAtProposer)
       #expect(eager.mean <= classic.mean && eager.median <= classic.median && eager.p99 <= classic.p99, "\(row.workload.name)")
       // Unlike under the paper's rules, the first proposal goes through the leader, so only the medians are comparable.
-      #expect(eager.median <= (try #require(row[.fast].millisecondsAtProposer)).median, "\(row.workload.name)")
+      #expect(eager.median <= (try #require(row[.paper].millisecondsAtProposer)).median, "\(row.workload.name)")
     }
   }
 
@@ -49,9 +49,9 @@ import Testing
     plan.jitterMicroseconds = 0
     let rows = TrackComparison.measure(
       plan.followers.map(TrackWorkload.node) + [.follower], plan: plan, lossPermille: 0, seeds: 1...1, rounds: 3)
-    func medians(_ mode: TrackMode) -> [Double?] { rows.dropLast().map { $0[mode].millisecondsAtProposer?.median } }
+    func medians(_ mode: ComparedMode) -> [Double?] { rows.dropLast().map { $0[mode].millisecondsAtProposer?.median } }
     #expect(medians(.classic) == [130, 140, 230, 270])
-    #expect(medians(.fast) == [160, 197, 220, 232])
+    #expect(medians(.paper) == [160, 197, 220, 232])
     #expect(medians(.eager) == [130, 140, 220, 232])
     #expect(medians(.tuned) == [130, 140, 220, 232])
     #expect(rows.last?[.classic].millisecondsAtProposer?.mean == 192.5)
@@ -59,9 +59,9 @@ import Testing
 
   @Test("A leader's proposal gains nothing") func leader() {
     let row = compare(.datacenter, .leader)
-    #expect(row[.fast].delaysAtLeader?.median == 2)
+    #expect(row[.paper].delaysAtLeader?.median == 2)
     #expect(row[.classic].delaysAtLeader?.median == 2)
-    #expect(row[.fast].fastCount == 0)
+    #expect(row[.paper].fastCount == 0)
   }
 
   @Test(
@@ -79,19 +79,19 @@ import Testing
 
   @Test("Under the paper's rules, proposers keep colliding") func collisionsOfThePaper() throws {
     let row = compare(.datacenter, .contended, rounds: 12)
-    #expect(row[.fast].committedCount == row[.fast].proposalCount)
-    #expect(try #require(row[.fast].millisecondsAtProposer).median > 2 * (try #require(row[.classic].millisecondsAtProposer)).median)
+    #expect(row[.paper].committedCount == row[.paper].proposalCount)
+    #expect(try #require(row[.paper].millisecondsAtProposer).median > 2 * (try #require(row[.classic].millisecondsAtProposer)).median)
   }
 
   @Test("Under the paper's rules, a follower's proposal commits once a busy leader has stopped") func busyLeader() {
     let row = compare(.farProposer, .busy)
-    #expect(row[.fast].committedCount == row[.fast].proposalCount)
+    #expect(row[.paper].committedCount == row[.paper].proposalCount)
   }
 
   @Test("Every proposal commits despite message loss, on either track") func losses() {
     for plan in NetworkPlan.all {
       let row = compare(plan, .node(5), loss: 100)
-      #expect(row[.fast].committedCount == row[.fast].proposalCount)
+      #expect(row[.paper].committedCount == row[.paper].proposalCount)
       #expect(row[.classic].committedCount == row[.classic].proposalCount)
     }
   }
@@ -106,12 +106,12 @@ import Testing
   func bareMajority(nodeCount: Int) {
     for window in DegradedComparison.windows {
       let row = DegradedComparison(nodeCount: nodeCount, downCount: (nodeCount - 1) / 2, window: window, seeds: 1...1)
-      #expect(row[.fast].committedCount == window)
+      #expect(row[.paper].committedCount == window)
       #expect(row[.classic].committedCount == window)
-      #expect(row[.fast].fastCount == 0)
+      #expect(row[.paper].fastCount == 0)
       #expect(row[.eager].committedCount == window)
       // Fast Raft as published costs one extra message delay of 10 to 12 ms. With eager append, the difference stays within the jitter.
-      #expect((row.extraMilliseconds(.fast) ?? .infinity) < 20)
+      #expect((row.extraMilliseconds(.paper) ?? .infinity) < 20)
       #expect((row.extraMilliseconds(.eager) ?? .infinity) < 4)
     }
   }

@@ -1,3 +1,4 @@
+import Raft
 import Runs
 import Simulation
 import StateSearch
@@ -5,9 +6,9 @@ import TestSupport
 import Testing
 import Trials
 
-@Suite("E13: resending a forward") struct ResentForwardTests {
+@Suite("E13: a follower of 0.13 resends a forward") struct ResentForwardTests {
   private func run(_ lines: String, breaking mutants: [String] = []) throws -> Run {
-    var settings = try ScenarioSettings.parse("cluster nodes=3 fast", rules: .current)
+    var settings = try ScenarioSettings.parse("cluster nodes=3 fast", rules: .release13)
     settings.mutants = Mutant.all(named: mutants)
     var run = Run(settings: settings)
     for line in ("campaign 1; settle; fast off; propose 2 x; " + lines).split(separator: "; ") { try run.perform(line: String(line)) }

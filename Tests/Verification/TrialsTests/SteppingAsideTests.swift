@@ -26,7 +26,7 @@ import Trials
     var writes = writes(sites: sites, sync: sync, downCount: downCount)
     let writerCount = sites.reduce(0, +) - 1 - downCount
     writes.count = 300 * writerCount
-    let (own, classic) = (writes.waits(.recommended()), writes.waits(.classic))
+    let (own, classic) = (writes.waits(.recommended), writes.waits(.classic))
     let (first, last) = (10 * writerCount, 100 * writerCount)
     #expect(WaitRatios(Array(own.prefix(first)), classic: Array(classic.prefix(first))).mean <= 1.05)
     #expect(WaitRatios(own.suffix(last), classic: classic.suffix(last)).mean <= (sites == [4, 3] ? 0.985 : 0.97))
@@ -37,7 +37,28 @@ import Trials
     var writes = writes(sites: [nodeCount], sync: sync)
     writes = TimedWrites(network: writes.network, seed: 1, load: 0.002)
     writes.syncMicroseconds = sync
-    #expect(WaitRatios(writes.waits(.recommended()), classic: writes.waits(.classic)).mean <= ratioMax)
+    #expect(WaitRatios(writes.waits(.recommended), classic: writes.waits(.classic)).mean <= ratioMax)
+  }
+
+  private func fallBacks(nodeCount: Int, rules: Release = .current, _ lines: [String]) throws -> [[FallBack.Cause]] {
+    var settings = ClusterSettings(nodeCount: nodeCount)
+    settings.adoptRecommended()
+    settings.rules = rules
+    var run = Run(settings: settings)
+    for line in ["campaign 1", "settle"] + lines { try run.perform(line: line) }
+    return run.cluster.requestHistory.records.map { $0.fallBacks.map(\.cause) }
+  }
+
+  @Test("With two or three voters, a node goes through the leader from its first write", arguments: 2...4) func fewVoters(count: Int) throws
+  {
+    #expect(try fallBacks(nodeCount: count, ["propose 2 x", "settle"]) == [count <= 3 ? [.steppedAside(.fewVoters)] : []])
+  }
+
+  @Test("A transfer of the leadership during a write is no reason", arguments: [Release.release13, .current]) func transfer(rules: Release)
+    throws
+  {
+    let lines = ["transfer 3", "propose 2 x", "settle", "tick", "settle", "propose 2 y", "settle"]
+    #expect(try fallBacks(nodeCount: 5, rules: rules, lines).last == (rules == .current ? [] : [.steppedAside(.acknowledgementsFirst)]))
   }
 
   @Test("A node tries again after 16 writes, then 32, and returns when the votes do") func attempts() throws {

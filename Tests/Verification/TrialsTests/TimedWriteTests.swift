@@ -25,8 +25,8 @@ import Trials
     return writes
   }
 
-  private func ratios(_ writes: TimedWrites, _ mode: TimedWrites.Mode) -> WaitRatios {
-    WaitRatios(writes.waits(mode), classic: writes.waits(.classic))
+  private func ratios(_ writes: TimedWrites, _ mode: ComparedMode, without omitted: [OptionalSetting] = []) -> WaitRatios {
+    WaitRatios(writes.waits(mode, without: omitted), classic: writes.waits(.classic))
   }
 
   private func loneWrite(latency: UInt64 = 10_000, nodeCount: Int = 5) -> TimedWrites {
@@ -41,9 +41,9 @@ import Trials
     var worstWithout: Double = 0
     for seed in Seeds.range(usual: 60, sample: 3) {
       let writes = writes(seed: seed, nodeCount: [3, 5, 7][Int(seed % 3)])
-      let own = ratios(writes, .recommended())
+      let own = ratios(writes, .recommended)
       #expect(own.worst <= 1 && own.unansweredCount == 0, "seed \(seed)")
-      worstWithout = max(worstWithout, ratios(writes, .recommended(without: [.moveLosers])).worst)
+      worstWithout = max(worstWithout, ratios(writes, .recommended, without: [.moveLosers]).worst)
     }
     #expect(worstWithout > 1)
   }
@@ -54,9 +54,9 @@ import Trials
     for seed in Seeds.range(usual: 40, sample: 4) {
       var writes = writes(seed: seed, nodeCount: 5)
       writes.downCount = downCount
-      let own = ratios(writes, .recommended())
+      let own = ratios(writes, .recommended)
       #expect(own.worst <= 1 && own.unansweredCount == 0, "seed \(seed)")
-      worstWithout = max(worstWithout, ratios(writes, .recommended(without: [.avoidDelays])).worst)
+      worstWithout = max(worstWithout, ratios(writes, .recommended, without: [.avoidDelays]).worst)
     }
     #expect(worstWithout > 1)
   }
@@ -83,29 +83,58 @@ import Trials
   func loneWrite(downCount: Int, delayCount: UInt64) {
     var writes = loneWrite()
     writes.downCount = downCount
-    #expect(writes.waits(.recommended()) == [delayCount * 10_000] && writes.waits(.classic) == [40_000])
+    #expect(writes.waits(.recommended) == [delayCount * 10_000] && writes.waits(.classic) == [40_000])
   }
 
-  @Test("A write waits for one sync of its proposer's disk, except on the fast track of three nodes", arguments: [3, 4, 5, 7])
+  @Test("A write waits for one sync of its proposer's disk", arguments: [3, 4, 5, 7])
   func syncs(nodeCount: Int) {
     let delay: UInt64 = 250
     let sync: UInt64 = 2_000
     var writes = loneWrite(latency: delay, nodeCount: nodeCount)
     writes.syncMicroseconds = sync
     #expect(writes.waits(.classic) == [4 * delay + sync])
-    #expect(writes.waits(.recommended()) == [nodeCount == 3 ? 2 * sync : 2 * delay + sync])
-    #expect(writes.waits(.suspended) == [(nodeCount == 3 ? 2 : 3) * delay + sync])
+    #expect(writes.waits(.recommended) == [2 * delay + sync])
+    #expect(writes.waits(.directOnly) == [(nodeCount == 3 ? 2 : 3) * delay + sync])
   }
 
-  @Test("With 10% loss, no more writes go missing than without moves") func loss() {
-    // Twenty seeds can differ by less than their noise.
+  @Test("With 10% loss, every write is answered, and five nodes wait little longer than in classic Raft") func loss() {
     let trials: [TimedWrites] = Seeds.range(usual: 80, sample: 2).map { seed in
       var writes = TimedWrites(network: ClusterSettings(nodeCount: 5), seed: seed, load: 0.3)
       writes.lossPercent = 10
+      writes.syncMicroseconds = 2_000
       return writes
     }
-    func missingCount(_ mode: TimedWrites.Mode) -> Int { trials.flatMap { $0.waits(mode) }.count { $0 == nil } }
-    #expect(missingCount(.recommended()) <= missingCount(.recommended(without: [.moveLosers])))
+    let ratios = WaitRatios(trials.flatMap { $0.waits(.recommended) }, classic: trials.flatMap { $0.waits(.classic) })
+    #expect(ratios.unansweredCount == 0 && ratios.overall < 1.5)
+  }
+
+  @Test("A loop that blocks pays for the leader's sync and a follower's in turn") func blockingLoop() {
+    var writes = loneWrite(latency: 250, nodeCount: 3)
+    writes.syncMicroseconds = 2_000
+    writes.blocksWhileSyncing = true
+    #expect(writes.waits(.classic) == [4 * 250 + 2 * 2_000] && writes.waits(.recommended) == [2 * 250 + 2 * 2_000])
+  }
+
+  @Test("With a loop that blocks, the mean wait is within the manual's bound", arguments: [(3, 1.0), (5, 1.25)])
+  func blockingLoops(nodeCount: Int, ratioMax: Double) {
+    var worst = 0.0
+    for sync: UInt64 in [500, 2_000, 5_000] {
+      for load in [0.002, 0.02, 0.3, 4] {
+        var network = ClusterSettings(nodeCount: nodeCount)
+        network.latencyMicroseconds = 250
+        let trials = Seeds.range(usual: 5, sample: 1).map { seed in
+          var writes = TimedWrites(network: network, seed: seed, load: load)
+          writes.syncMicroseconds = sync
+          writes.blocksWhileSyncing = true
+          return writes
+        }
+        let ratios = WaitRatios(trials.flatMap { $0.waits(.recommended) }, classic: trials.flatMap { $0.waits(.classic) })
+        #expect(ratios.unansweredCount == 0)
+        print("BLOCK", nodeCount, sync, load, ratios)
+        worst = max(worst, ratios.overall)
+      }
+    }
+    #expect(worst <= ratioMax)
   }
 
   /// S3 has not yet heard the new leader's offer when it proposes.
@@ -124,7 +153,7 @@ import Trials
 
   /// S3's vote for x arrives before x, so the leader puts a no-op before its own value, which fills an append.
   private static let largeValueAfterNoop = """
-    cluster nodes=3 recommended jitter=0 message=64 round-trips=200000,20000,20000
+    cluster nodes=3 recommended yields off jitter=0 message=64 round-trips=200000,20000,20000
     campaign 1
     settle
     wait 1000

@@ -13,6 +13,9 @@ struct OwnStorage: MeasuredStorage {
     state = hardState
   }
 
+  /// The benchmark loses no disk and rejects no change.
+  func store(_ note: StorageNote) throws(StorageError) { throw .unavailable }
+
   mutating func write(_ write: StorageWrite) throws(StorageError) {
     if let snapshot = write.snapshot {
       latest = snapshot

@@ -29,7 +29,7 @@ struct Compare: ParsableCommand {
 
       Latency is measured until the leader commits, until the proposer learns of the commit, and until every node has learned of it. It is \
       reported in simulated milliseconds. The message delays until the commit and until the answer are counted as in the Results pane. \
-      A classic client retries on the timer with which a node resends a fast proposal. Messages and bytes are per \
+      A client retries a lost write on the timer with which a node resends a fast proposal. Messages and bytes are per \
       proposal and exclude heartbeats. Bytes are those of the encoded messages, without the transport's framing.
 
       In JSON, the four modes are "classic", "fast", "suspended" and "recommended". It also has two variants of the paper's rules. In \
@@ -37,8 +37,8 @@ struct Compare: ParsableCommand {
       messages and bounded proposals.
 
       With --sync, each disk takes that long to sync, and writes are asynchronous. The report then compares each write's wait until it is \
-      applied with the same write's in classic Raft, without jitter or loss, and also with nodes that crashed before or after \
-      the election. With a file, the first site leads.
+      applied with the same write's in classic Raft, without jitter, and also with nodes that crashed before or after \
+      the election. With a file, the first site leads. With --loss, it compares the mean waits instead.
 
       The same seeds give the same output. Exit status: 0 success; 1 a proposal was not committed; 2 the file is unusable; \
       64 a bad argument.
@@ -54,7 +54,8 @@ struct Compare: ParsableCommand {
 
   @Option(
     name: .long,
-    help: ArgumentHelp("The message loss rates to test, as percentages separated by commas. (default: 0,1,5,10)", valueName: "percents"))
+    help: ArgumentHelp(
+      "The message loss rates to test, as percentages separated by commas. (default: 0,1,5,10, or 0 with --sync)", valueName: "percents"))
   var loss: String?
 
   @Option(
@@ -96,8 +97,10 @@ struct Compare: ParsableCommand {
     try SiteNetwork.validate(sites: sites, file: network)
     if networkFile == nil {
       network = try network.map(Self.builtInNetwork)
-    } else if degraded || (loss != nil && losses != [0]) {
-      throw ValidationError("\(degraded ? "--degraded" : "--loss") does not apply to a file; expected a built-in network")
+    } else if degraded {
+      throw ValidationError("--degraded does not apply to a file; expected a built-in network")
+    } else if sync == nil && loss != nil && losses != [0] {
+      throw ValidationError("--loss does not apply to a file without --sync; expected --sync 0, or a built-in network")
     }
   }
 
@@ -113,7 +116,6 @@ struct Compare: ParsableCommand {
     if !(0...1000).contains(sync) { throw ValidationError("--sync \(sync): expected milliseconds from 0 to 1000") }
     if degraded { throw ValidationError("--sync cannot be combined with --degraded; expected one of them") }
     if direct { throw ValidationError("--sync cannot be combined with --direct; expected one of them") }
-    if loss != nil && losses != [0] { throw ValidationError("--sync cannot be combined with --loss; expected one of them") }
   }
 
   /// The value of `--network`, unless it is meant as the name of a built-in network.
@@ -127,7 +129,7 @@ struct Compare: ParsableCommand {
   private var plans: [NetworkPlan] { NetworkPlan.all.filter { network == nil || $0.name == network } }
 
   private var losses: [Int]? {
-    let percents = (loss ?? "0,1,5,10").split(separator: ",", omittingEmptySubsequences: false).map { Int($0) }
+    let percents = (loss ?? (sync == nil ? "0,1,5,10" : "0")).split(separator: ",", omittingEmptySubsequences: false).map { Int($0) }
     let valid = percents.compactMap { $0 }.filter { (0...50).contains($0) }
     return valid.count == percents.count && !valid.isEmpty ? valid : nil
   }
@@ -135,8 +137,8 @@ struct Compare: ParsableCommand {
   func run() throws {
     if let sync { return try compareWaits(syncMicroseconds: UInt64((sync * 1000).rounded())) }
     if let networkFile { return try compareSites(SiteNetwork.load(networkFile, sites: sites)) }
-    let variants: [TrackMode] = json && !recommended ? [.eager, .tuned] : []
-    let modes: [TrackMode] = TrackMode.main + variants + (direct ? [.acks, .direct] : [])
+    let variants: [ComparedMode] = json && !recommended ? [.eager, .tuned] : []
+    let modes: [ComparedMode] = ComparedMode.main + variants + (direct ? [.acks, .direct] : [])
     let range = 1...UInt64(seeds)
     let figures: [TrackFigures]
     if degraded {
@@ -176,19 +178,24 @@ struct Compare: ParsableCommand {
         plans.map { WaitReport.Network($0) }
       }
     var report = WaitReport(syncMicroseconds: syncMicroseconds)
-    var progress = ProgressLine(stepCount: networks.count)
+    let percents: [Int] = losses ?? []
+    var progress = ProgressLine(stepCount: networks.count * percents.count)
     for network in networks {
-      let table: WaitTable = progress.during {
-        WaitTable(network: network.settings, syncMicroseconds: syncMicroseconds, seeds: 1...UInt64(seeds), writeCount: rounds)
+      for percent in percents {
+        let table: WaitTable = progress.during {
+          WaitTable(
+            network: network.settings, syncMicroseconds: syncMicroseconds, lossPercent: percent, seeds: 1...UInt64(seeds),
+            writeCount: rounds)
+        }
+        report.add(table, on: network)
       }
-      report.add(table, on: network)
     }
     try json ? report.writeJSON() : report.write()
     if report.hasUnansweredWrite { throw ExitCode(1) }
   }
 
   private func compareSites(_ reading: TableReading) throws {
-    let modes = direct ? SiteComparison.modes : TrackMode.main
+    let modes = direct ? SiteComparison.modes : ComparedMode.main
     let report: SiteReport
     do { report = SiteReport(try SiteComparison(reading.network), reading: reading, modes: modes) } catch {
       throw Failure.failed(error.description)

@@ -22,7 +22,7 @@ struct CompareReport {
     var recommended: TrackFigures?
   }
 
-  let modes: [TrackMode]
+  let modes: [ComparedMode]
 
   /// Prints the results for each network.
   func write(_ rows: [TrackComparison], json: Bool) throws {
@@ -30,9 +30,9 @@ struct CompareReport {
       return try ReportFormat.write(
         json: rows.map {
           Row(
-            network: $0.plan.name, proposers: $0.workload.name, lossPercent: Double($0.lossPermille) / 10, fast: $0[.fast],
+            network: $0.plan.name, proposers: $0.workload.name, lossPercent: Double($0.lossPermille) / 10, fast: $0[.paper],
             classic: $0[.classic], eager: $0.figures[.eager], tuned: $0.figures[.tuned], acks: $0.figures[.acks],
-            direct: $0.figures[.direct], suspended: $0.figures[.suspended], recommended: $0.figures[.recommended])
+            direct: $0.figures[.direct], suspended: $0.figures[.directOnly], recommended: $0.figures[.recommended])
         })
     }
     for plan in NetworkPlan.all where rows.contains(where: { $0.plan == plan }) {
@@ -58,7 +58,7 @@ struct CompareReport {
   private func writeCredit(_ rows: [TrackComparison]) throws {
     for (workload, subject) in [(TrackWorkload.follower, "One follower at a time"), (.contended, "All followers at once")] {
       guard let row = rows.filter({ $0.workload == workload }).min(by: { $0.lossPermille < $1.lossPermille }),
-        let classic = row[.classic].millisecondsAtProposer?.mean, let directOnly = row[.suspended].millisecondsAtProposer?.mean,
+        let classic = row[.classic].millisecondsAtProposer?.mean, let directOnly = row[.directOnly].millisecondsAtProposer?.mean,
         let recommended = row[.recommended].millisecondsAtProposer?.mean
       else { continue }
       let credit = Credit(percentOf: classic, directOnly: directOnly, recommended: recommended)
@@ -92,14 +92,14 @@ struct CompareReport {
       return try ReportFormat.write(
         json: rows.map {
           Row(
-            nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.fast], classic: $0[.classic], eager: $0.figures[.eager],
-            tuned: $0.figures[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct], suspended: $0.figures[.suspended],
+            nodes: $0.nodeCount, down: $0.downCount, window: $0.window, fast: $0[.paper], classic: $0[.classic], eager: $0.figures[.eager],
+            tuned: $0.figures[.tuned], acks: $0.figures[.acks], direct: $0.figures[.direct], suspended: $0.figures[.directOnly],
             recommended: $0.figures[.recommended])
         })
     }
     try Output.line(
       "only a bare majority up, 10 ms between nodes: milliseconds until a follower learns of its commit, median/99th percentile")
-    let compared = modes.filter { [.fast, .suspended, .recommended].contains($0) }
+    let compared = modes.filter { [.paper, .directOnly, .recommended].contains($0) }
     var table: [[String]] = [
       ["nodes", "down", "window", "committed"] + modes.map(\.name) + compared.map { "\($0.name) extra" }
     ]

@@ -1,5 +1,5 @@
 import Platform
-import Races
+import Simulation
 import TerminalUI
 
 /// The tables, numbers and JSON in the reports of `fastraft compare`.
@@ -33,18 +33,18 @@ enum ReportFormat {
   }
 }
 
-extension TrackMode {
+extension ComparedMode {
   /// The character that this mode's bars are drawn with.
   var barMark: String {
     switch self {
     case .classic: "="
-    case .fast: "#"
+    case .paper: "#"
     case .eager: "*"
     case .tuned: "+"
     case .acks: "o"
     case .direct: "@"
-    case .recommended: "%"
-    case .suspended: "x"
+    case .recommended, .custom: "%"
+    case .directOnly: "x"
     }
   }
 }

@@ -1,5 +1,6 @@
 import LatencyTables
 import Races
+import Simulation
 
 extension SiteReport {
   private struct Document: Encodable {
@@ -49,7 +50,7 @@ extension SiteReport {
       waitsAsLeader: byMode { millisecondsBySite(comparison[$0, leader: site].microseconds) })
   }
 
-  private func byMode<Value>(_ value: (TrackMode) -> Value) -> [String: Value] {
+  private func byMode<Value>(_ value: (ComparedMode) -> Value) -> [String: Value] {
     Dictionary(uniqueKeysWithValues: SiteComparison.modes.map { ($0.rawValue, value($0)) })
   }
 

@@ -1,5 +1,6 @@
 import LatencyTables
 import Races
+import Simulation
 
 /// Prints the results of `fastraft compare --network FILE`.
 ///
@@ -11,11 +12,11 @@ struct SiteReport {
 
   let comparison: SiteComparison
   /// The modes that the text shows. JSON has them all.
-  private let modes: [TrackMode]
+  private let modes: [ComparedMode]
   let reading: TableReading
   let leader: Int
 
-  init(_ comparison: SiteComparison, reading: TableReading, modes: [TrackMode]) {
+  init(_ comparison: SiteComparison, reading: TableReading, modes: [ComparedMode]) {
     self.modes = modes
     self.comparison = comparison
     self.reading = reading
@@ -25,9 +26,9 @@ struct SiteReport {
   var names: [String] { comparison.network.names }
   private var followers: [Int] { names.indices.filter { $0 != leader } }
 
-  func wait(at site: Int, _ mode: TrackMode) -> Double { Double(comparison[mode, leader: leader].microseconds[site]) }
+  func wait(at site: Int, _ mode: ComparedMode) -> Double { Double(comparison[mode, leader: leader].microseconds[site]) }
 
-  func ratio(at site: Int, _ mode: TrackMode) -> Double { wait(at: site, mode) / wait(at: site, .classic) }
+  func ratio(at site: Int, _ mode: ComparedMode) -> Double { wait(at: site, mode) / wait(at: site, .classic) }
 
   func write() throws {
     for line in answer + [reading.summary, ""] { try Output.line(line) }
@@ -46,7 +47,7 @@ struct SiteReport {
     var lines = [
       "The best leader is \(names[leader]). A write there takes \(time(wait(at: leader, .classic))).",
       "At the other sites, the recommended settings save \(percent)% on average: \(time(recommended)) instead of \(time(classic)).",
-      Credit(percentOf: classic, directOnly: followersWait(.suspended), recommended: recommended).sentence,
+      Credit(percentOf: classic, directOnly: followersWait(.directOnly), recommended: recommended).sentence,
     ]
     let other = comparison.bestLeader(.recommended)
     let otherMean = time(comparison[.recommended, leader: other].meanMicroseconds)
@@ -58,7 +59,7 @@ struct SiteReport {
     return lines
   }
 
-  private func followersWait(_ mode: TrackMode) -> Double { followers.map { wait(at: $0, mode) }.reduce(0, +) / Double(followers.count) }
+  private func followersWait(_ mode: ComparedMode) -> Double { followers.map { wait(at: $0, mode) }.reduce(0, +) / Double(followers.count) }
 
   private var bars: [[String]] {
     let longest = Double(modes.flatMap { comparison[$0, leader: leader].microseconds }.max() ?? 1)
@@ -96,17 +97,18 @@ struct SiteReport {
   }
 }
 
-extension TrackMode {
+extension ComparedMode {
   fileprivate var summary: String {
     switch self {
     case .classic: "classic Raft"
-    case .fast: "Fast Raft as published"
+    case .paper: "Fast Raft as published"
     case .eager: "Fast Raft with eager append"
     case .tuned: "Fast Raft with the tuned settings"
     case .acks: "direct commits by acknowledgements only"
     case .direct: "direct commits by acknowledgements or votes, whichever is first"
     case .recommended: "the settings of real nodes: direct commits and the fast track"
-    case .suspended: "direct commits alone: the recommended settings, with fast proposals suspended"
+    case .directOnly: "direct commits alone: the recommended settings, with fast proposals suspended"
+    case .custom: name
     }
   }
 }

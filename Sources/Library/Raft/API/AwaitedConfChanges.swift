@@ -14,15 +14,14 @@ struct AwaitedConfChanges: Sendable {
 
   var oldest: Entry? { changes.first }
 
+  func change(at index: LogIndex) -> Entry? { changes.first { $0.index == index } }
+
   /// The first change, if the application has advanced past it.
   var unanswered: LogIndex? { advanced.isEmpty ? nil : indexes.first }
 
-  /// Notes the membership changes among the committed entries of a `Ready`. The application must apply or reject each.
-  mutating func noteDelivered(_ entries: [Entry]) {
-    for position in entries.indices where entries[position].kind.isConfChange {
-      indexes.append(entries[position].index)
-      changes.append(entries[position])
-    }
+  mutating func noteDelivered(_ change: Entry) {
+    indexes.append(change.index)
+    changes.append(change)
   }
 
   /// Takes the entries that the application has finished with, and returns those before the first membership change that it has yet to
@@ -76,6 +75,11 @@ extension RawNode {
   /// Whether a change counts as applied only once the application has applied or rejected it.
   @inline(__always)
   var awaitsAnswers: Bool { !replica.config.rules.legacy.appliesChangesOnAdvance && !replica.broken.contains(.changeCountedBeforeAnswer) }
+
+  /// Notes the membership changes among the committed entries of a `Ready`. The application must apply or reject each.
+  mutating func awaitAnswers(to entries: [Entry]) {
+    for position in entries.indices where entries[position].kind.isConfChange { awaitedChanges.noteDelivered(entries[position]) }
+  }
 
   /// Warns once if the application has advanced past a membership change, but has not applied or rejected it for an election timeout. The
   /// node cannot tell a slow application from one that has skipped the change.

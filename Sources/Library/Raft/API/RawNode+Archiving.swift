@@ -8,8 +8,8 @@ extension RawNode where Store == MemoryStorage {
     previousSoftState = node.previousSoftState
     previousHardState = node.previousHardState
     stepsOnAdvance = node.stepsOnAdvance
-    awaitedChanges = node.awaitedChanges
     memberships = node.memberships
+    awaitedChanges = node.awaitedChanges
     replica.log.storage = StorageBox(try MemoryStorage(copying: node.replica.log.storage))
     (replica.recorder, replica.logger, replica.traceLogger) = (nil, nil, nil)
   }

@@ -9,7 +9,7 @@ extension RawNode {
         kind: .storageApply, to: .localApplyThread, from: replica.id, entries: ready.committedEntries, fastPath: replica.fastPath)
       message.responses = [Message(acknowledgingApplied: ready.committedEntries, to: replica.id, fastPath: replica.fastPath)]
       ready.messages.append(message)
-      if awaitsAnswers && !replica.config.rules.legacy.appliesChangesOnResponse { awaitedChanges.noteDelivered(ready.committedEntries) }
+      if awaitsAnswers && !replica.config.rules.legacy.appliesChangesOnResponse { awaitAnswers(to: ready.committedEntries) }
     }
   }
 
@@ -38,6 +38,7 @@ extension RawNode {
     } else if writesNewTerm && awaitsDurableTerm {
       responses.append(Message(acknowledgingTerm: replica.term, to: replica.id, fastPath: replica.fastPath))
     }
+    if replica.isStoringLoss && ready.hardState?.marksLostState == true { responses.append(acknowledgementOfLoss) }
     if !responses.isEmpty { message.responses = responses }
     return message
   }

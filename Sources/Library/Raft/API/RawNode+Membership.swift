@@ -5,6 +5,12 @@ extension RawNode {
   ///   it does on every node.
   @discardableResult
   public mutating func applyConfChange(_ change: AnyConfChange) throws(RaftError) -> ConfState {
+    let own: [ConfChangeV2]?
+    do { own = try ownChanges() } catch {
+      // Applying only some of the founders would found a smaller cluster.
+      replica.halt("cannot read the entries of the bootstrap: \(error); start the node again")
+      throw .storage(error)
+    }
     defer {
       if !awaitedChanges.isEmpty { replica.step(applied: awaitedChanges.noteApplied()) }
       replica.checkInvariantsIfEnabled()
@@ -14,7 +20,7 @@ extension RawNode {
     guard let committed: Entry = awaitedChanges.oldest, !replica.config.rules.legacy.leavesMembershipToApplication else {
       return try apply([change.asV2])
     }
-    if let own: [ConfChangeV2] = ownChanges(startingWith: committed) { return try apply(own) }
+    if let own { return try apply(own) }
     guard departs(change.asV2, from: committed) else { return try apply([change.asV2]) }
     defer { storeRejection(at: committed.index) }
     return try apply([change.asV2])
@@ -67,15 +73,16 @@ extension RawNode {
     return answer.changes != committed.asV2.changes || answer.transition != committed.asV2.transition
   }
 
-  /// The changes that take effect whatever the application makes of `entry`, or nil if it is not the library's own.
-  private func ownChanges(startingWith entry: Entry) -> [ConfChangeV2]? {
-    guard !replica.broken.contains(.ownChangeRejected), let change: ConfChangeV2 = try? entry.confChange()?.asV2 else { return nil }
+  /// The changes that take effect whatever the application makes of the oldest unanswered one, or nil if that is not the library's own.
+  private func ownChanges() throws(StorageError) -> [ConfChangeV2]? {
+    guard !replica.config.rules.legacy.leavesMembershipToApplication, !replica.broken.contains(.ownChangeRejected) else { return nil }
+    guard let entry: Entry = awaitedChanges.oldest, let change: ConfChangeV2 = try? entry.confChange()?.asV2 else { return nil }
     if change.leavesJoint && replica.tracker.config.autoLeave { return [change] }
     guard replica.isFounding(entry) else { return nil }
     if change.changes.allSatisfy({ replica.tracker.progress.position(of: $0.node) != nil }) { return [change] }
     // All founders count at once. A snapshot with only some of them would give its receivers a smaller cluster.
     var changes: [ConfChangeV2] = [change]
-    while let next: Entry = replica.log.entry(at: entry.index + LogIndex(changes.count)), next.term == 1,
+    while let next: Entry = try unansweredChange(at: entry.index + LogIndex(changes.count)), next.term == 1,
       let founder: AnyConfChange = try? next.confChange()
     {
       changes.append(founder.asV2)
@@ -83,8 +90,16 @@ extension RawNode {
     return changes
   }
 
+  /// The membership change at an index after the oldest unanswered one, if there is one. Only an entry that no `Ready` has delivered has
+  /// to be read.
+  private func unansweredChange(at index: LogIndex) throws(StorageError) -> Entry? {
+    if index <= replica.log.applying { return awaitedChanges.change(at: index) }
+    guard index >= replica.log.firstIndex, index <= replica.log.lastIndex else { return nil }
+    return try replica.log.slice(from: index, to: index + 1, sizeInBytesMax: .max).first
+  }
+
   /// Stores the rejection before the application can save a state that includes it. A restarted node would otherwise apply the change
-  /// from its log. The storage may keep no notes, or be rebuilt at each start, so the node also asks for a snapshot.
+  /// from its log. The storage may be rebuilt at each start, without its notes, so the node also asks for a snapshot.
   private mutating func storeRejection(at index: LogIndex) {
     guard haltReason == nil, !replica.broken.contains(.rejectionForgotten) else { return }
     replica.snapshotRequest = SnapshotRequest(node: replica.id, newerThan: index - 1)

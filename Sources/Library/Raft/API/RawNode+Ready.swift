@@ -146,7 +146,7 @@ extension RawNode {
     }
     if ready.committedEntries.isEmpty { return }
     stepsOnAdvance.applied = ready.committedEntries
-    if awaitsAnswers { awaitedChanges.noteDelivered(ready.committedEntries) }
+    if awaitsAnswers { awaitAnswers(to: ready.committedEntries) }
   }
 
   /// Routes the messages that must wait for the storage write. Messages for peers go into `ready`, and messages that the node sends to
@@ -183,6 +183,7 @@ extension RawNode {
     checkCompaction()
     if !awaitedChanges.isEmpty { stepsOnAdvance.applied = awaitedChanges.advance(past: stepsOnAdvance.applied) }
     stepsOnAdvance.drain(into: &replica)
+    if previousHardState.marksLostState { replica.isStoringLoss = false }
     if replica.log.unstable.offset != stableEnd { checkLogIsStored() }
     if replica.snapshotOutgrown > 0 { replica.sendAwaitedSnapshot() }
     replica.checkInvariantsIfEnabled()

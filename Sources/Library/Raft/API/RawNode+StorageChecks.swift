@@ -29,27 +29,6 @@ extension RawNode {
         + "with enableFastPath, compact no further than compactionIndexMax, or store snapshots through SnapshotDrafts (R12)")
   }
 
-  /// Stores that the node has lost state, because an application may stop at the halt, without taking the `Ready` that has it (rule D6).
-  @inline(never)
-  mutating func storeLostState() {
-    guard checksStorage, let stored: HardState = try? replica.log.storage.initialState().hardState, !stored.marksLostState else { return }
-    do throws(StorageError) { try storage.store(.lostState(stored.withLostState)) } catch {
-      replica.note(.error, "\(replica.name) cannot store that it has lost state: \(error)")
-    }
-  }
-
-  /// Returns a last `Ready` with nothing but the mark of a loss, if the storage has not kept the note of it.
-  mutating func takeLostState() -> Ready? {
-    guard replica.hasLostState, !previousHardState.marksLostState else { return nil }
-    guard let stored: HardState = try? replica.log.storage.initialState().hardState, !stored.marksLostState else { return nil }
-    previousHardState = stored.withLostState
-    var ready = Ready()
-    ready.hardState = previousHardState
-    ready.mustSyncBesideSnapshot = true
-    if isAsync { ready.messages = [Message(storing: ready.storageWrite, of: replica.id, fastPath: replica.fastPath)] }
-    return ready
-  }
-
   /// Refuses a snapshot without voters, from which the node could never take part in an election.
   func requireVoters() throws(RaftError) {
     guard replica.tracker.progress.count == 0, replica.log.applied > 0 else { return }

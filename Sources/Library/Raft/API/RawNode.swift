@@ -21,7 +21,7 @@ public struct RawNode<Store: Storage>: Sendable {
   var previousSoftState: SoftState
   var previousHardState: HardState
   var stepsOnAdvance = StepsOnAdvance()
-  var awaitedChanges = AwaitedConfChanges()
+  @Boxed var awaitedChanges = AwaitedConfChanges()
   var memberships: MembershipsByIndex
   var slotCheck = SlotStorageCheck()
   /// Whether the node checks what its application stores. A replay cannot, because it has only a reconstruction of the storage.
@@ -67,10 +67,12 @@ public struct RawNode<Store: Storage>: Sendable {
     do {
       if checksStorage { config.applied = try storage.restartIndex(applied: config.applied) }
       let trustsSaved: Bool = config.rules.legacy.leavesMembershipToApplication || broken.contains(.savedMembershipTrusted)
-      initial.confState = try storage.membership(asOf: config.applied, from: initial, trustsSaved: trustsSaved)
+      let box = StorageBox(storage)
+      let mayLackNotes: Bool = box.isRebuilt && !config.rules.legacy.trustsRebuiltStorage
+      initial.confState = try storage.membership(asOf: config.applied, from: initial, trustsSaved: trustsSaved, mayLackNotes: mayLackNotes)
+      box.noteStart()
       replica = try Replica(
-        config: config, storage: StorageBox(storage), initial: initial, logger: logger, traceLogger: traceLogger, entropy: entropy,
-        broken: broken)
+        config: config, storage: box, initial: initial, logger: logger, traceLogger: traceLogger, entropy: entropy, broken: broken)
     } catch { throw .raft(error) }
     memberships = MembershipsByIndex(replica.tracker.confState, from: config.applied)
     isAsync = config.asyncStorageWrites
@@ -237,7 +239,9 @@ extension RawNode {
       replica.checkInvariantsIfEnabled()
       noteInput(.step(message))
     }
+    if message.to != replica.id { try requireOwnAddress(of: message) }
     let isFromThread = message.from.isLocalThread
+    if isFromThread && replica.isStoringLoss { return stepWhileStoringLoss(message) }
     if message.kind.isLocal && !isFromThread { throw .stepLocalMessage }
     if message.kind.isResponse && !isFromThread && replica.tracker.progress.position(of: message.from) == nil {
       if !replica.broken.contains(.strangersHeard) { throw .stepPeerNotFound }
@@ -251,6 +255,14 @@ extension RawNode {
     guard message.kind == .storageAppendResponse else { return }
     checkLogIsStored()
     if slotCheck.isWaiting { checkSlotIsStored(through: replica.slots.stableSequence) }
+  }
+
+  /// Rule D12: refuses a message for another ID. A machine that is added again under a new ID keeps its address, and a heartbeat for its
+  /// former ID would look like proof of a lost disk.
+  @inline(never)
+  private func requireOwnAddress(of message: Message) throws(RaftError) {
+    guard message.to != noNode, !replica.config.rules.legacy.takesAnyMessage else { return }
+    throw .malformedMessage("\(message.kind) from \(message.from) is for node \(message.to), but this is node \(replica.id)")
   }
 
   /// Validates and steps a message on a node that has the fast track on. It ignores or rejects a peer that has it off (rule R17).
@@ -295,10 +307,10 @@ extension RawNode {
     noteInput(.reportUnreachable(id))
   }
 
-  /// Reports how the transfer of a snapshot to a peer has ended. If you report one transfer, report every one, because the leader then
-  /// waits for that. If you never do, it sends a snapshot again after ten election timeouts.
+  /// Reports how the transfer of a snapshot to a peer has ended. If you report a success, report every transfer, because the leader then
+  /// waits for that. Otherwise it sends a snapshot again after a reported failure, or after ten election timeouts.
   public mutating func reportSnapshot(_ id: NodeID, succeeded: Bool) {
-    replica.hearsSnapshotReports = true
+    if succeeded || replica.config.rules.legacy.expectsEveryReport { replica.hearsSnapshotReports = true }
     try? replica.step(Message(kind: .snapshotStatus, from: id, reject: !succeeded))
     replica.checkInvariantsIfEnabled()
     noteInput(.reportSnapshot(id, succeeded: succeeded))
@@ -383,7 +395,7 @@ extension RawNode {
   public var basicStatus: BasicStatus {
     BasicStatus(
       id: replica.id, hardState: replica.hardState, softState: replica.haltReason == nil ? replica.softState : SoftState(),
-      applied: replica.log.applied, leadTransferee: replica.transferee.ifAny, haltReason: replica.haltReason,
+      applied: replica.log.applied, leadTransferee: replica.transferee.ifAny, haltReason: haltReason,
       unansweredConfChange: awaitedChanges.unanswered)
   }
 
@@ -421,8 +433,8 @@ extension RawNode {
   /// While this is true, the node drops messages of kind ``MessageKind/snapshot``. Hold one back to save the leader from sending it again.
   public var isApplyingConfChange: Bool { replica.hasUnappliedConfChanges(through: replica.log.applying) }
 
-  /// The reason the node halted, or nil if it is running.
-  public var haltReason: String? { replica.haltReason }
+  /// The reason the node halted, or nil if it is running. A node that has lost state halts only once its last ``Ready`` has been written.
+  public var haltReason: String? { replica.isStoringLoss ? nil : replica.haltReason }
 
   /// Returns and clears the decisions recorded since the last call. Requires ``Config/recordsDecisions``.
   public mutating func takeDecisions() -> [Decision] {

@@ -2,8 +2,11 @@
 extension Storage {
   /// Returns the membership as of the entry at `applied`.
   ///
-  /// - Parameter trustsSaved: Whether to take a membership that the application has saved, even if the log shows that it is out of date.
-  func membership(asOf applied: LogIndex, from initial: InitialState, trustsSaved: Bool) throws(RaftError) -> ConfState {
+  /// - Parameters:
+  ///   - trustsSaved: Whether to take a membership that the application has saved, even if the log shows that it is out of date.
+  ///   - mayLackNotes: Whether the application may have rejected a change that the storage has no note of.
+  func membership(asOf applied: LogIndex, from initial: InitialState, trustsSaved: Bool, mayLackNotes: Bool) throws(RaftError) -> ConfState
+  {
     let stored: ConfState = initial.confState
     if membershipSource != .snapshot, !trustsSaved, let members: ConfState = try unchangedMembership(asOf: applied) { return members }
     if membershipSource == .applied { return stored }
@@ -30,6 +33,14 @@ extension Storage {
       }
       // An invalid change had no effect the first time either.
       guard let change = try? entry.confChange(), let changed = try? changer.applying(change.asV2) else { continue }
+      let isFounding: Bool = changes[0].index == 1 && entry.term == 1
+      let isAutomatic: Bool = change.asV2.leavesJoint && changer.tracker.config.autoLeave
+      let dependsOnAnswer: Bool = !isFounding && !isAutomatic && changed.confState != changer.tracker.confState
+      if mayLackNotes && dependsOnAnswer {
+        throw .halted(
+          "this MemoryStorage was rebuilt, so it cannot tell whether the membership change at index \(entry.index) was rejected; save "
+            + "the result of membership(at:) with the state machine, and assign it to MemoryStorage.appliedConfState")
+      }
       changer.tracker = changed
     }
     if changer.tracker.confState == before { return stored }

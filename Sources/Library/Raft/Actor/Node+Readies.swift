@@ -67,8 +67,7 @@ extension Node {
 
   /// Takes the next `Ready` if there is one, and first answers the `commit` and `readIndex` calls that it settles.
   private func takeReady() -> Ready? {
-    if raw.haltReason != nil { return raw.takeLostState() }
-    guard !isReadyOutstanding, raw.hasReady() else { return nil }
+    guard raw.haltReason == nil, !isReadyOutstanding, raw.hasReady() else { return nil }
     var ready = raw.ready()
     // `ready()` halts the node if storage is unreadable. Fail all waiters so that they don't hang.
     if let end {

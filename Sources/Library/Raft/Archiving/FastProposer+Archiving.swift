@@ -9,6 +9,7 @@ extension FastProposer: StateEncodable {
     // Encode the contention detector only if it has changed from its initial state, which happens only with `ProtocolRules.yieldsUnderContention`.
     if contention != ContentionDetector() { encoder.encode(contention) }
     if !lost.isEmpty { encoder.encode(lost) }
+    if let resendTimer, !encoder.omits(.clocks) { encoder.encode(resendTimer) }
     if isMoveOffered { encoder.encode("moves") }
     if wasMoveOffered { encoder.encode("earlier moves") }
     if reserved > 0 || searched > 0 {
@@ -27,6 +28,7 @@ extension FastProposer.Pending: StateEncodable {
     if foreignEntryCountBefore > 0 { encoder.encode(foreignEntryCountBefore) }
     // The age is negated so that it cannot be mistaken for the optional count before it.
     if age > 0 && !encoder.omits(.clocks) { encoder.encode(-age) }
+    if hasOutlivedLeader { encoder.encode("has outlived its leader") }
     if move != PendingMove() { encoder.encode(move) }
   }
 }
@@ -64,6 +66,14 @@ extension FastProposer {
     archive.serialize(&lost, blank: Pending(entry: Entry()))
     for position in lost.indices { archive.serialize(natural: &lost[position].age) }
     for position in inFlight.indices { archive.serialize(natural: &inFlight[position].age) }
+  }
+
+  /// Archives the state that recordings have had since release 0.14.
+  mutating func serializeResending(through archive: inout some StateArchive) {
+    var timer: ResendTimer = resendTimer ?? ResendTimer()
+    archive.serialize(&timer)
+    resendTimer = timer
+    for position in inFlight.indices { archive.serialize(&inFlight[position].hasOutlivedLeader) }
   }
 
   /// Archives the state for proposals that the leader may move to a later index. Only recordings with `ProtocolRules.movesLosers` have it.

@@ -30,6 +30,7 @@ extension Replica: StateEncodable {
     encoder.encode(reads)
     encoder.encode(hearsSnapshotReports)
     encoder.encode(hasLostState)
+    if isStoringLoss { encoder.encode("is storing its loss") }
   }
 
   private func encodeClocks(into encoder: inout StateEncoder) {
@@ -75,6 +76,9 @@ extension Replica: StateArchivable {
     if config.rules.avoidsDelays { serializeResends(through: &archive) }
     if !config.rules.legacy.forwardsWithoutNumbers { serializeForwarding(through: &archive) }
     if !config.rules.legacy.keepsNoBooks { serializeBooks(through: &archive) }
+    if !config.rules.legacy.resendsWholeBacklog { proposer.serializeResending(through: &archive) }
+    if !config.rules.legacy.haltsBeforeLossIsStored { archive.serialize(&isStoringLoss) }
+    if !config.rules.legacy.expectsEveryReport { withLeadership { $1.snapshots.serializeFailures(through: &archive) } }
   }
 
   /// Archives the state that recordings have had since release 0.13.

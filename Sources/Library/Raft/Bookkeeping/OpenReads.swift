@@ -34,7 +34,6 @@ struct OpenReads: Hashable, Sendable {
 
   /// Forgets the reads that have had no answer for ten to twenty election timeouts.
   mutating func tick(electionTicks: Int) {
-    if isEmpty { return }
     ticks += 1
     guard ticks / electionTicks >= Self.timeoutsMax else { return }
     ticks = 0

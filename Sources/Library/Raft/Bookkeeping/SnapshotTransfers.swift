@@ -6,6 +6,8 @@ struct SnapshotTransfers: Hashable, Sendable {
     var ticks: Int = 0
     /// The election timeouts to wait. It doubles each time, because a large snapshot may still be on its way.
     var timeoutsMax: Int = 10
+    /// Whether a failure has been reported that may have been the latest transfer's.
+    var mayHaveFailed: Bool = false
   }
 
   private var waits: [Wait] = []
@@ -27,9 +29,18 @@ struct SnapshotTransfers: Hashable, Sendable {
     return false
   }
 
+  mutating func notePossibleFailure(of follower: NodeID) {
+    for position in waits.indices where waits[position].follower == follower { waits[position].mayHaveFailed = true }
+  }
+
+  func mayHaveFailed(_ follower: NodeID) -> Bool { waits.contains { $0.follower == follower && $0.mayHaveFailed } }
+
+  /// Forgets the transfers to followers that have caught up, reported or not.
+  mutating func forgetFinished(progress: ProgressMap) { waits.removeAll { progress[$0.follower]?.state ?? .replicate == .replicate } }
+
   /// Returns the followers whose snapshots are now overdue.
   mutating func tick(progress: ProgressMap, electionTicks: Int) -> [NodeID] {
-    waits.removeAll { progress[$0.follower]?.state ?? .replicate == .replicate }
+    forgetFinished(progress: progress)
     var overdue: [NodeID] = []
     for position in waits.indices where progress[waits[position].follower]?.state == .snapshot {
       waits[position].ticks += 1
@@ -48,6 +59,7 @@ extension SnapshotTransfers: StateEncodable {
     for wait in waits {
       encoder.encode(wait.follower)
       encoder.encode(wait.unreportedCount)
+      if wait.mayHaveFailed { encoder.encode("may have failed") }
       if encoder.omits(.clocks) { continue }
       encoder.encode(wait.ticks)
       encoder.encode(wait.timeoutsMax)
@@ -63,5 +75,10 @@ extension SnapshotTransfers: StateArchivable {
       archive.serialize(natural: &wait.ticks)
       archive.serialize(natural: &wait.timeoutsMax)
     }
+  }
+
+  /// Archives what ``serialize(with:)`` leaves out, because recordings before release 0.14 don't have it.
+  mutating func serializeFailures(through archive: inout some StateArchive) {
+    for position in waits.indices { archive.serialize(&waits[position].mayHaveFailed) }
   }
 }

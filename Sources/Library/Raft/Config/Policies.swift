@@ -29,7 +29,7 @@ struct Policies: Hashable, Sendable {
   let refusesOlderTerms: Bool
   /// Whether the node avoids the fast track while that answers its clients no sooner (rule E12).
   let stepsAside: Bool
-  /// Whether the node sends a forwarded proposal again until the leader has appended it (rule E13).
+  /// Whether the node sends a forwarded proposal again until the leader has appended it (rule E13 of release 0.13).
   let resendsForwards: Bool
 
   /// - Parameter config: A validated configuration.
@@ -46,6 +46,6 @@ struct Policies: Hashable, Sendable {
     holdsVoteRequests = config.asyncStorageWrites && !rules.legacy.etcd.sendsVoteRequestsBeforeDurable
     refusesOlderTerms = !rules.ignoresOlderTerms && !rules.legacy.ignoresOlderTerms
     stepsAside = rules.yieldsUnderContention && rules.commitsDirectly && !rules.legacy.neverStepsAside
-    resendsForwards = config.enableFastPath && !rules.legacy.forwardsOnce
+    resendsForwards = config.enableFastPath && !rules.legacy.forwardsOnce && rules.legacy.resendsWholeBacklog
   }
 }

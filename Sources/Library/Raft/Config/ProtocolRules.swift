@@ -46,7 +46,7 @@ package struct ProtocolRules: Hashable, Sendable {
   package var fastVoteRepeatsMax: Int = 4
   /// Rule L3: the ticks after which the leader decides an index without a quorum of votes.
   package var fastDecisionTicks: Int = 2
-  /// Rule L1: the ticks after which a proposer resends a proposal whose outcome it does not know.
+  /// Rule L1: the fewest ticks after which a proposer resends a proposal whose outcome it does not know.
   package var fastRetransmitTicks: Int = 3
   /// Rule L1: the longest random backoff, in ticks, before a proposal that lost its index is retried.
   package var fastBackOffTicksMax: Int = 16

@@ -16,6 +16,8 @@ public enum RaftError: Error, Hashable, Sendable {
   case malformedMessage(String)
   /// The node halted after detecting an invariant violation. Recovery requires operator intervention.
   case halted(String)
+  /// The node has found that it has lost state, and takes no more input. Go on processing its `Ready`s: it halts once you have stored that.
+  case halting(String)
   /// The application stopped the node (etcd/raft's `ErrStopped`).
   case stopped
   /// The configuration change cannot be applied to the current configuration.
@@ -42,6 +44,7 @@ extension RaftError: CustomStringConvertible {
     case .readRefused(let reason): "raft: read index request refused: \(reason)"
     case .malformedMessage(let reason): "raft: malformed message: \(reason)"
     case .halted(let reason): "raft: node stopped: \(reason)"
+    case .halting(let reason): "raft: node is stopping: \(reason)"
     case .stopped: "raft: stopped"
     case .invalidConfChange(let reason): reason
     case .membershipUnknown(let reason): "raft: the membership is unknown: \(reason)"

@@ -45,3 +45,18 @@ extension Legacy {
   /// The application can reject the library's own changes, and nothing corrects the membership that it restarts with (rule D8).
   var leavesMembershipToApplication: Bool { release <= .release12 }
 }
+
+/// Up to release 0.13, in how a node treats its application.
+extension Legacy {
+  /// A node reports that it has halted before the application has stored that it has lost state (rule D6).
+  var haltsBeforeLossIsStored: Bool { release <= .release13 }
+
+  /// A node takes a `MemoryStorage` that was rebuilt, and so has no notes, for proof that no change was rejected (rule D8).
+  var trustsRebuiltStorage: Bool { release <= .release13 }
+
+  /// After any report about a snapshot, a leader expects one for every transfer (rule D10).
+  package var expectsEveryReport: Bool { release <= .release13 }
+
+  /// A node takes a message that is addressed to another ID (rule D12).
+  var takesAnyMessage: Bool { release <= .release13 }
+}

@@ -104,3 +104,18 @@ extension Legacy {
   @inline(__always)
   var forwardsOnce: Bool { release <= .release12 }
 }
+
+/// Up to release 0.13.
+extension Legacy {
+  /// A proposer resends every waiting value on a fixed timer (rule L1).
+  @inline(__always)
+  var resendsWholeBacklog: Bool { release <= .release13 }
+
+  /// A proposer tries the fast track with two or three voters too, and any commit that is not by its own count of votes makes it step
+  /// aside (rule E12).
+  @inline(__always)
+  var stepsAsideWithoutProof: Bool { release <= .release13 }
+
+  /// A leader that steps down keeps the reads that it has postponed, and answers them if it is elected again.
+  var keepsPostponedReads: Bool { release <= .release13 }
+}

@@ -5,10 +5,12 @@ public struct MemoryStorage: Storage, Hashable {
   /// The stored self-approved entries, in index order.
   public var slots: [Entry] { held.elements }
   /// The configuration as of ``Config/applied``, for applications that persist their own state. If this is nil, a restarted node derives it
-  /// from the snapshot and the log.
+  /// from the snapshot and the log. Set it if you rebuild the storage at each start, because the log does not show rejected changes.
   public var appliedConfState: ConfState?
   /// The rejected changes after the latest snapshot, in index order.
   package private(set) var rejectedChanges: [RejectedChange] = []
+  /// Whether a node has run on this very storage, and so has told it of each rejection.
+  var hasServedNode: Bool = false
   /// Whether compaction beyond the classic commit index is allowed, in violation of rule R12. Only a mutant sets this.
   package var compactsBeyondCommit = false
   private var held = FrontTrimmedArray<Entry>()

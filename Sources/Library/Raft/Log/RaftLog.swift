@@ -102,7 +102,7 @@ extension RaftLog {
 
   /// Returns the entries from `first` onward, limited to `sizeInBytesMax` bytes but always at least one.
   @inline(__always)
-  func entries(from first: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
+  package func entries(from first: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
     let last = lastIndex
     if first > last { return [] }
     if first >= unstable.offset { return unstable.slice(from: first, to: last + 1).prefix(sizeInBytesMax: sizeInBytesMax) }

@@ -29,7 +29,4 @@ public protocol Storage: Sendable {
 extension Storage {
   /// By default, the node infers the source by comparing the membership with the latest snapshot's.
   public var membershipSource: MembershipSource { .unspecified }
-
-  /// By default, a note is not stored. The node's next ``Ready`` makes up for that, with the hard state or a request for a snapshot.
-  public mutating func store(_ note: StorageNote) throws(StorageError) {}
 }

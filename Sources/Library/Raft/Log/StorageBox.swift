@@ -28,6 +28,13 @@ final class StorageBox<Store: Storage>: AnyStorage, @unchecked Sendable {
   override func encodeStored(into encoder: inout StateEncoder) {
     if Store.self == MemoryStorage.self { memory.encode(into: &encoder) }
   }
+
+  /// Whether this is a ``MemoryStorage`` that no node has run on. What it holds then comes from a log of the application's, without notes.
+  var isRebuilt: Bool { Store.self == MemoryStorage.self && !memory.hasServedNode }
+
+  func noteStart() {
+    if Store.self == MemoryStorage.self { unsafeDowncast(self, to: StorageBox<MemoryStorage>.self).stored.hasServedNode = true }
+  }
 }
 
 extension StorageBox {

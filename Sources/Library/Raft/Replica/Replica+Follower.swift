@@ -217,7 +217,7 @@ extension Replica {
     defer { trace(.accept, demoting: cut) }
     guard fastPath else { return }
     if config.rules.yieldsUnderContention { proposer.contention.note(new, of: id, leader: leader) }
-    if policies.stepsAside { stepAsideIfDiskLags(behind: new) }
+    if policies.stepsAside && config.rules.legacy.stepsAsideWithoutProof { stepAsideIfDiskLags(behind: new) }
     recordReplacedSlots(through: lastNew, by: leader)
     slots.removeCovered(through: lastNew, cancelsInserts: !config.rules.legacy.writesCoveredSlots)
     // Rule R7: keep the truncated entries as self-approved entries. Also keep the existing self-approved entries after the conflict.

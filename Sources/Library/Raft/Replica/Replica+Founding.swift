@@ -20,21 +20,22 @@ extension Replica {
   /// are stored, which the last one shows by having its index as its ID.
   mutating func commitCompleteBootstrap() throws(RaftError) {
     guard !config.rules.legacy.foundsInOneReady, log.committed == 0, log.lastPosition.term == 1 else { return }
-    guard case .v1(let last)? = try? log.entry(at: log.lastIndex)?.confChange() else { return }
-    guard last.id == log.lastIndex || broken.contains(.tornBootstrapCommitted) else { return }
     let changes: [Entry] = try log.storage.confChanges(after: 0, through: log.lastIndex)
-    if LogIndex(changes.count) == log.lastIndex { log.commit(to: log.lastIndex) }
+    guard LogIndex(changes.count) == log.lastIndex, case .v1(let last)? = try? changes.last?.confChange() else { return }
+    if last.id == log.lastIndex || broken.contains(.tornBootstrapCommitted) { log.commit(to: log.lastIndex) }
   }
 
   /// Whether an entry is one of a bootstrap's. Those have term 1, in which such a cluster has no leader. In any other cluster, the first
   /// entry is a leader's no-op.
-  func isFounding(_ entry: Entry) -> Bool { entry.term == 1 && log.entry(at: 1)?.kind.isConfChange == true }
+  func isFounding(_ entry: Entry) -> Bool { entry.term == 1 && (entry.index == 1 ? entry : log.entry(at: 1))?.kind.isConfChange == true }
 
   /// Whether more founders may follow `index`. A follower commits all of them or none, because a part would form a smaller cluster.
   @inline(never)
   func mayBeInsideBootstrap(_ index: LogIndex) -> Bool {
-    guard !config.rules.legacy.foundsUnchecked, let entry: Entry = log.entry(at: index), isFounding(entry) else { return false }
-    return log.termOrZero(at: index + 1) <= 1
+    guard !config.rules.legacy.foundsUnchecked, log.firstIndex == 1, index >= 1, index <= log.lastIndex else { return false }
+    // An entry that cannot be read now may be a founder's.
+    guard let entry: Entry = log.entry(at: index), let first: Entry = log.entry(at: 1) else { return true }
+    return entry.term == 1 && first.kind.isConfChange && log.termOrZero(at: index + 1) <= 1
   }
 
   /// Whether the log holds only the stored membership changes of `bootstrap(peers:)`, which are in effect before they are applied. As in

@@ -22,8 +22,11 @@ extension Replica {
       "node \(id) acknowledged index \(heartbeat.acknowledgedIndex) in term \(heartbeat.term), but \(proof), so it has lost its disk or "
       + "runs on an old copy; \(Self.remedyForLostState)"
     hasLostState = !config.rules.legacy.trustsHeartbeats && !broken.contains(.lostStateForgotten)
+    isStoringLoss = hasLostState && !config.rules.legacy.haltsBeforeLossIsStored
+    // The node may have granted a vote since its last `Ready`.
+    if isStoringLoss { messagesAfterAppend = [] }
     halt(reason)
-    throw .halted(reason)
+    throw refusal(afterHalt: reason)
   }
 
   private mutating func proofOfLoss(in heartbeat: Message) -> String? {

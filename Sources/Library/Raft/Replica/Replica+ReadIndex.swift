@@ -55,8 +55,8 @@ extension Replica {
     broadcastHeartbeat(leadership)
   }
 
-  /// Serves the reads that were postponed until the leader's first commit in its term, including reads received in an earlier term. The
-  /// read index is chosen now, after the requests arrived, so it cannot be stale.
+  /// Serves the reads that were postponed until the leader's first commit in its term. The read index is chosen now, after the requests
+  /// arrived, so it cannot be stale.
   mutating func releasePostponedReads(_ leadership: inout Leadership) {
     if postponedReads.isEmpty || !isReadable(leadership.fast) { return }
     let reads = postponedReads

@@ -106,6 +106,9 @@ extension Replica {
     else { return }
     let inflightCount: Int = tracker.progress.inflightCount(at: position)
     resumeReplication(message, position)
+    if !leadership.snapshots.isEmpty && !config.rules.legacy.expectsEveryReport {
+      leadership.snapshots.forgetFinished(progress: tracker.progress)
+    }
     let freedCount: Int = inflightCount - tracker.progress.inflightCount(at: position)
     let isOwn = message.from == id
     let didCommit: Bool = maybeCommit(&leadership)

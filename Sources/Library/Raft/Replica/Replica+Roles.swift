@@ -8,10 +8,12 @@ extension Replica {
       proposer.isMoveOffered = false
       proposer.reserved = 0
       proposer.contention.discardForwarded()
+      if !config.rules.legacy.stepsAsideWithoutProof { proposer.noteNewTerm() }
       unplacedForwards = UnplacedForwards()
       slots.fresh = FreshSlots()
       direct.evidence = DirectEvidence()
     }
+    if !config.rules.legacy.keepsPostponedReads { postponedReads = [] }
     leader = noNode
     leaderAcceptsVotesByID = false
     state = newState

@@ -1,12 +1,13 @@
 /// Rule D10: a leader sends a follower nothing else until it knows how the transfer of a snapshot has ended. Only the application can tell
-/// a slow transfer from a lost one, so the leader guesses only if the application has never reported one.
+/// a slow transfer from a lost one, so the leader guesses only if the application's reports leave that open.
 extension Replica {
   /// Handles the application's report of whether a snapshot was delivered.
   mutating func handleSnapshotStatus(_ message: Message, _ position: Int, _ leadership: inout Leadership) {
     let isAnotherUnderWay: Bool = leadership.snapshots.noteReport(about: message.from)
     // A transport may give up a transfer when it begins the next, and yet another would replace that one in turn.
-    if message.reject && isAnotherUnderWay { return }
-    endSnapshotTransfer(position, succeeded: !message.reject)
+    guard message.reject && isAnotherUnderWay else { return endSnapshotTransfer(position, succeeded: !message.reject) }
+    // It may also report one failure for both, so no further report is certain.
+    if !config.rules.legacy.expectsEveryReport { leadership.snapshots.notePossibleFailure(of: message.from) }
   }
 
   mutating func tickSnapshotTransfers(_ leadership: inout Leadership) {
@@ -15,7 +16,7 @@ extension Replica {
       guard let position: Int = tracker.progress.position(of: follower) else { continue }
       note(.info, "\(name) asks \(follower.hexadecimalName) whether it has the snapshot, since nobody has reported that")
       let hasArrived: Bool = tracker.progress.match(at: position) >= tracker.progress[at: position].pendingSnapshot
-      if awaitsReports && !hasArrived {
+      if awaitsReports && !hasArrived && !leadership.snapshots.mayHaveFailed(follower) {
         // The follower answers this with its commit index, in case its acknowledgement of the snapshot was lost.
         send(Message(kind: .append, to: follower))
       } else {

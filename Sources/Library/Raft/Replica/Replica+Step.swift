@@ -4,7 +4,7 @@ extension Replica {
   ///
   /// - Throws: ``RaftError`` if the message is rejected. The state is unchanged, except that a higher term may have been adopted.
   mutating func step(_ message: Message) throws(RaftError) {
-    if let haltReason { throw .halted(haltReason) }
+    if let haltReason { throw refusal(afterHalt: haltReason) }
     if message.kind == .heartbeat { try haltIfStateIsLost(message) }
     trace(receiving: message)
     if message.term > term {
@@ -153,7 +153,7 @@ extension Replica {
     if config.rules.avoidsMembershipStalls && snapshotOutgrown > 0 { sendAwaitedSnapshot() }
     if fastPath { tickProposals() }
     if !unplacedForwards.isEmpty { resendForwards() }
-    reads.tick(electionTicks: config.electionTicks)
+    if !reads.isEmpty { reads.tick(electionTicks: config.electionTicks) }
   }
 
   private mutating func tickElection() {

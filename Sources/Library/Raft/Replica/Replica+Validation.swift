@@ -14,7 +14,7 @@ extension Replica {
     if message.kind == .vote || message.kind == .preVote { note(.warning, fastPathMismatch(with: message, whoseSender: "campaigns")) }
     let isFromLeader: Bool = message.kind == .append || message.kind == .heartbeat || message.kind == .snapshot
     guard isFromLeader, message.term > 0, demandsSameFastPath else { return }
-    if let haltReason { throw .halted(haltReason) }
+    if let haltReason { throw refusal(afterHalt: haltReason) }
     let reason: String = fastPathMismatch(with: message, whoseSender: "leads")
     // A bootstrap leaves only membership changes or a snapshot, of term 1.
     let hasFollowedLeader: Bool = leader != noNode || log.lastPosition.term > 1 || log.entry(at: log.lastIndex)?.kind == .normal

@@ -53,7 +53,6 @@ package struct Replica: Sendable {
   var messageCountLast: Int = 0
   var messageAfterAppendCountLast: Int = 0
   /// Read requests that this node received as leader before it had committed an entry in its term (etcd/raft's `pendingReadIndexMessages`).
-  /// The requests are kept when the node steps down. If it is re-elected, it answers them after its first commit.
   package internal(set) var postponedReads: [Message] = []
   package internal(set) var readStates: [ReadState] = []
   var fastOutcomes: [FastOutcome] = []
@@ -65,9 +64,9 @@ package struct Replica: Sendable {
   package internal(set) var unplacedForwards = UnplacedForwards()
   /// The term that the node started in. It has forgotten what it appended up to then (rule E13).
   var termAtStart: Term = 0
-  var reads: OpenReads
-  /// Whether the application has reported a snapshot's transfer in this run, and so can be relied on to report the next (rule D10).
-  var hearsSnapshotReports: Bool = false
+  @Boxed var reads: OpenReads
+  /// Whether the application has reported a snapshot's arrival in this run, and so can be relied on to report every transfer (rule D10).
+  package internal(set) var hearsSnapshotReports: Bool = false
   /// A request for a newer snapshot, to be delivered in the next `Ready`.
   var snapshotRequest: SnapshotRequest?
 
@@ -91,6 +90,8 @@ package struct Replica: Sendable {
   package internal(set) var haltReason: String?
   /// Whether it halted because it has lost acknowledged state (rule D6).
   var hasLostState: Bool = false
+  /// Whether the application has yet to store that. Until then it is not told of the halt, because it might stop at once.
+  package internal(set) var isStoringLoss: Bool = false
   package internal(set) var decisions: [Decision] = []
   package internal(set) var directCommit = DirectCommitMark()
   var logger: (any RaftLogger)?
@@ -117,6 +118,7 @@ package struct Replica: Sendable {
     tracker = ProgressTracker(inflightMessagesMax: config.inflightMessagesMax, inflightBytesMax: config.inflightBytesMax)
     let incarnation: UInt64 = config.enableFastPath ? broken.mutated(incarnation: initial.hardState.incarnation + 1) : 0
     proposer = FastProposer(node: config.id, incarnation: incarnation)
+    if !config.rules.legacy.resendsWholeBacklog { proposer.resendTimer = ResendTimer() }
     // A start count could not tell this run's requests from an earlier run's, because a crash can lose it (rules D4, D9).
     let firstNumber: UInt64 = 1 + entropy % (numberMax / 2)
     reads = OpenReads(firstNumber: firstNumber)
@@ -261,6 +263,9 @@ extension Replica {
     record(.halted(reason: reason))
     note(.error, "\(name) stopped: \(reason)")
   }
+
+  /// The error with which a halted node refuses an input.
+  func refusal(afterHalt reason: String) -> RaftError { isStoringLoss ? .halting(reason) : .halted(reason) }
 
   /// Handles a failed storage read. After a transient error, the node keeps running but pauses storage reads. After a permanent error, the
   /// node halts.

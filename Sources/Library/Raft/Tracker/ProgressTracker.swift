@@ -2,7 +2,7 @@
 /// candidate).
 package struct ProgressTracker: Hashable, Sendable {
   /// The current membership configuration.
-  package var config = TrackerConfig()
+  @Boxed package var config = TrackerConfig()
   /// The progress of each voter and learner.
   package var progress = ProgressMap()
   /// The maximum number of in-flight messages per member.

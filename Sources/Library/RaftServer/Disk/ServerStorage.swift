@@ -54,6 +54,9 @@
   }
 
   extension ServerStorage {
+    /// The default implementation fails. A ``ReplicatedNode`` never calls this: it rejects no change, and stores a halt with a write.
+    public mutating func store(_ note: StorageNote) throws(StorageError) { throw .unavailable }
+
     /// The default implementation does nothing, so ``keep(_:leadingEntries:)`` does all the work and blocks writes while it runs.
     public func prepareToKeep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) -> @Sendable () throws -> Void { {} }
 

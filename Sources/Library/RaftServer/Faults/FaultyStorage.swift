@@ -15,6 +15,12 @@
       try base.write(write, mustSync: mustSync)
     }
 
+    /// Stores a note, unless the disk is stalled or has failed.
+    public mutating func store(_ note: StorageNote) throws(StorageError) {
+      try faults.requireWorking()
+      try base.store(note)
+    }
+
     /// Saves a snapshot, unless the disk is stalled or has failed.
     public mutating func keep(_ snapshot: Snapshot, leadingEntries: Int) throws(StorageError) {
       try faults.requireWorking()

@@ -18,9 +18,10 @@
       if let reason: String = chooser.reasonForClassic(isLeaderFar: leaderDistance.isFar) {
         return TrackChoice(isFast: false, reason: reason)
       }
-      return switch node.replica.proposer.contention.steppingAsideCause {
+      return switch node.replica.steppingAsideCause {
       case .acknowledgementsFirst: TrackChoice(isFast: false, reason: "a majority answers sooner than a fast quorum")
       case .slowDisk: TrackChoice(isFast: false, reason: "a sync takes longer than a round trip to the leader")
+      case .fewVoters: TrackChoice(isFast: false, reason: "with so few voters, the leader answers as soon as votes could")
       case nil: TrackChoice(isFast: true, reason: "the fast track may save time")
       }
     }

@@ -2,13 +2,17 @@ import Raft
 import Simulation
 
 extension Mutant {
-  /// Mutants of the rule by which a proposer with the fast path resends a forwarded proposal.
+  /// Mutants of resending. In each, a follower resends its forwarded proposals, as those of release 0.13 do.
   static let resendGuards: [Mutant] = [
     Mutant(
-      rule: "E13", .resentForwardHasNoTerm, nodes: 3, "a resent forward names no term",
+      rule: "L1", .wholeBacklogResent, nodes: 3, verdict: .livenessOnly, "a proposer resends every waiting value on a fixed timer",
+      "once a link is slow, the copies keep it full"),
+    Mutant(
+      rule: "E13", .resentForwardHasNoTerm, nodes: 3, "a follower resends a forward without its term",
       "a restarted leader passes it on to its successor, and the write commits twice"),
     Mutant(
-      rule: "E13", .forwardOutlivesLeader, nodes: 3, "a restarted leader accepts a forward that was sent to its earlier run",
+      rule: "E13", .forwardOutlivesLeader, nodes: 3,
+      "followers resend forwards, and a restarted leader accepts one that was sent to its earlier run",
       "it has forgotten that it appended a resent copy, and the write commits twice"),
   ]
 

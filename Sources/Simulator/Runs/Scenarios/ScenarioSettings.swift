@@ -75,7 +75,7 @@ package enum ScenarioSettings {
       "How many ticks a leader waits for a fast quorum."),
     .number(
       "resend", 1...1000, { $0.limits.fastRetransmitTicks }, { $0.limits.fastRetransmitTicks = $1 }, units: ticks,
-      "How many ticks a node waits before it resends a fast proposal."),
+      "How many ticks a node waits at least before it resends a fast proposal."),
     .number(
       "backoff", 1...1000, { $0.limits.fastBackOffTicksMax }, { $0.limits.fastBackOffTicksMax = $1 }, units: ticks,
       "The maximum backoff after contention, in ticks."),

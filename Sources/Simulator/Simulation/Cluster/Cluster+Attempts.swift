@@ -53,7 +53,7 @@ extension Cluster {
       } ?? nil
     case .stepPeerNotFound: message.map { .stranger($0.from) }
     case .malformedMessage: message.flatMap { mismatch(of: $0, at: position) }
-    case .halted: message.flatMap { $0.kind == .heartbeat ? mismatch(of: $0, at: position) : nil } ?? .halted
+    case .halted, .halting: message.flatMap { $0.kind == .heartbeat ? mismatch(of: $0, at: position) : nil } ?? .halted
     default: nil
     }
   }

@@ -15,4 +15,6 @@ extension Cluster {
   }
 
   package func observedCommit(at id: NodeID) -> LogIndex { position(of: id).map { nodes[$0].observed.knownCommit } ?? 0 }
+
+  func appliedIndex(at id: NodeID) -> LogIndex { position(of: id).map { nodes[$0].application.appliedIndex } ?? 0 }
 }

@@ -24,7 +24,7 @@ extension Cluster {
 
   /// Runs the node's Ready loop until it has no more work, handling each Ready in the required order.
   mutating func pump(at position: Int) {
-    while inspect(position, { $0.hasReady() }) == true && !awaitsOverlappedWrite(position) {
+    while inspect(position, { $0.hasReady() }) == true && !awaitsWriteOfReady(position) {
       let earlyMessages = inspect(position) { $0.messagesBeforeDurable } ?? []
       let ready = nodes[position].raft!.raw.ready()
       collectDecisions(at: position)
@@ -38,6 +38,10 @@ extension Cluster {
       }
       if nodes[position].habits.overlaps && ready.mustSync {
         beginOverlappedWrite(of: ready, at: position)
+        continue
+      }
+      if ready.mustSync && settings.syncMicroseconds > 0 {
+        beginBlockingWrite(of: ready, at: position)
         continue
       }
       var messages = ready.messages

@@ -7,7 +7,9 @@ extension Cluster {
   /// Handles a Ready, queueing its write instead of performing it.
   mutating func processReadyAsync(_ ready: Ready, at position: Int) {
     let applying = ready.messages.first { $0.kind == .storageApply }
-    for message in ready.messages where message.kind == .storageAppend { queueWrite(message, at: position) }
+    for message in ready.messages where message.kind == .storageAppend {
+      queueWrite(message, needsSync: message.mustSync && !message.storageWrite.isEmpty, at: position)
+    }
     send(ready.messages.filter { $0.kind != .storageAppend && $0.kind != .storageApply }, from: position)
     noteCommitIndexes(at: position)
     if let applying {
@@ -25,8 +27,12 @@ extension Cluster {
     if let request: SnapshotRequest = ready.snapshotRequest { takeSnapshot(at: position, for: request) }
   }
 
-  mutating func queueWrite(_ message: Message, at position: Int) {
+  mutating func queueWrite(_ message: Message, needsSync: Bool, at position: Int) {
     nodes[position].waitingWrites.append(message)
+    if settings.syncMicroseconds > 0 {
+      let dueAt: UInt64 = dueTime(ofWriteAt: position, needsSync: needsSync)
+      nodes[position].writeDueTimes.append(dueAt)
+    }
     guard settings.recordsDecisions else { return }
     // Register the entries' values now, because event explanations need them before the write completes.
     for entry in message.entries { values.learn(entry) }
@@ -41,6 +47,7 @@ extension Cluster {
     guard !nodes[position].waitingWrites.isEmpty else { return noteImpossible("\(nodeName(id)) has no pending write") }
     let news = nodes[position].news(inWrite: 0)
     let message = nodes[position].waitingWrites.removeFirst()
+    if settings.syncMicroseconds > 0 { time = max(time, nodes[position].writeDueTimes.removeFirst()) }
     draft.add(.persisted(id, news, waiting: nodes[position].waitingWrites.count))
     let isAsync: Bool = writesAsynchronously(position)
     guard write(message.storageWrite, mustSync: message.mustSync || !isAsync, at: position) else { return }
@@ -49,6 +56,10 @@ extension Cluster {
     let sentCount = draft.context.sent.count
     answer(message.responses, at: position)
     draft.context.released = Array(draft.context.sent[sentCount...])
+    if let ready: Ready = nodes[position].blockedReady {
+      nodes[position].blockedReady = nil
+      handOut(ready, at: position)
+    }
     if !isAsync { nodes[position].raft?.raw.advance() }
     pump(at: position)
   }

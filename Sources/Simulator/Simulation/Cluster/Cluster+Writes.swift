@@ -48,18 +48,33 @@ extension Cluster {
   }
 }
 
-/// An application with ``ApplicationHabits/overlaps`` and synchronous writes. Its `Ready` stays outstanding until the write is persisted.
+/// An application with synchronous writes that take time. Its `Ready` stays outstanding until the write is persisted.
 extension Cluster {
-  mutating func awaitsOverlappedWrite(_ position: Int) -> Bool { !nodes[position].waitingWrites.isEmpty && !writesAsynchronously(position) }
+  mutating func awaitsWriteOfReady(_ position: Int) -> Bool { !nodes[position].waitingWrites.isEmpty && !writesAsynchronously(position) }
 
-  /// Queues the write with the messages that must wait for it, and does everything else at once.
+  /// Queues the write with the messages that must wait for it, and does everything else at once (``ApplicationHabits/overlaps``).
   mutating func beginOverlappedWrite(of ready: Ready, at position: Int) {
     let isLeader: Bool = nodes[position].raft?.role == .leader
     let leavesAtOnce: (Message) -> Bool = { isLeader || $0.kind.promise.order == .atOnce }
-    var write = Message(storing: ready.storageWrite, of: nodes[position].id, fastPath: settings.fastPath)
-    write.responses = ready.messages.filter { !leavesAtOnce($0) }
-    queueWrite(write, at: position)
+    queueWrite(of: ready, holding: ready.messages.filter { !leavesAtOnce($0) }, at: position)
     send(ready.messages.filter(leavesAtOnce), from: position)
+    handOut(ready, at: position)
+  }
+
+  /// Queues the write, and leaves everything else until it is done, as the loop of the tutorials does.
+  mutating func beginBlockingWrite(of ready: Ready, at position: Int) {
+    queueWrite(of: ready, holding: ready.messages, at: position)
+    nodes[position].blockedReady = ready
+  }
+
+  private mutating func queueWrite(of ready: Ready, holding messages: [Message], at position: Int) {
+    var write = Message(storing: ready.storageWrite, of: nodes[position].id, fastPath: settings.fastPath)
+    write.responses = messages
+    queueWrite(write, needsSync: true, at: position)
+  }
+
+  /// Gives the application what a `Ready` has for it, apart from a snapshot.
+  mutating func handOut(_ ready: Ready, at position: Int) {
     noteCommitIndexes(at: position)
     checkHandedOut(entries: ready.committedEntries, at: position)
     takeResults(of: ready, at: position)

@@ -80,7 +80,7 @@ package struct Cluster: Sendable {
     var latency = Latency(
       randomness: randomness, baseMicroseconds: settings.latencyMicroseconds, jitterMicroseconds: settings.jitterMicroseconds)
     latency.matrix = settings.latencyMatrix
-    network = Network(latency: latency, dropsWhenDown: settings.dropsWhenDown)
+    network = Network(latency: latency, bytesPerSecond: settings.linkBytesPerSecond, dropsWhenDown: settings.dropsWhenDown)
     nextTickAt = settings.tickMicroseconds
     nodes = []
     // Start simulated request numbers high so that they do not collide with those of real clients.
@@ -115,16 +115,6 @@ package struct Cluster: Sendable {
 extension Cluster {
   /// The first node that has a queued disk write ready to complete. Iterates by index to avoid copying nodes.
   var firstWriting: NodeID? { nodes.indices.first { nodes[$0].isWriting }.map { nodes[$0].id } }
-
-  /// The time of the next delivery or tick, in microseconds.
-  package var nextDue: UInt64 { min(network.nextDelivery?.dueAt ?? nextTickAt, nextTickAt) }
-
-  /// The next input in simulated time: a write, a message delivery or a tick.
-  package var nextDueInput: Input {
-    if let firstWriting { return .persist(firstWriting) }
-    guard let next = network.nextDelivery, next.dueAt <= nextTickAt else { return .tick(nil) }
-    return .deliver(next.number)
-  }
 
   /// Returns the node with this ID. Takes time linear in the number of nodes.
   package func node(_ id: NodeID) -> SimulatedNode? {

@@ -29,11 +29,8 @@ extension SimulatedNode {
     waitingWrites.flatMap { $0.responses }.filter { $0.kind == .propose }.flatMap { $0.entries }
   }
 
-  /// The values that the node has forwarded, and sends again until it sees the leader append them (rule E13).
+  /// The values that the node has forwarded, and sends again until it sees the leader append them (rule E13 of release 0.13).
   package var resentForwards: [Entry] { raft?.replica.unplacedForwards.forwards.flatMap { $0.entries } ?? [] }
-
-  /// Whether the node has proposals that it sends again by itself.
-  package var resendsProposals: Bool { raft.map { !$0.replica.proposer.pending.isEmpty || !$0.replica.unplacedForwards.isEmpty } == true }
 
   package func logEntries(from first: LogIndex, through last: LogIndex? = nil) -> [Entry] {
     let start = max(first, firstLogIndex)

@@ -16,6 +16,10 @@ package struct SimulatedNode: Sendable {
   package internal(set) var reads: [ReadRequest] = []
   /// The writes queued for a slow disk, oldest first, as messages to the append thread.
   package internal(set) var waitingWrites: [Message] = []
+  /// When each of those writes is done. Empty unless syncs take time.
+  var writeDueTimes: [UInt64] = []
+  /// The `Ready` for whose write a blocking loop is waiting.
+  @Boxed var blockedReady: Ready?
   /// Whether the application is paused. This persists across restarts.
   package internal(set) var isApplicationHeld = false
   /// The committed entries queued for the application, oldest first, as messages to the apply thread.
@@ -147,6 +151,8 @@ extension SimulatedNode {
     crashPoint = nil
     reads = []
     waitingWrites = []
+    writeDueTimes = []
+    blockedReady = nil
     waitingApplies = []
     unpublishedSnapshot = nil
   }

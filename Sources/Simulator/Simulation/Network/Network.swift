@@ -1,4 +1,5 @@
 import Raft
+import RaftCoding
 import TextFormats
 
 /// The in-flight messages and the state of every link.
@@ -18,6 +19,10 @@ package struct Network: Hashable, Sendable {
   /// The scheduled arrival time of the last message sent on each link. The next message is never scheduled before this time, so links are
   /// FIFO unless a simulation input reorders messages.
   private var lastDue = LinkTable<UInt64>(repeating: 0)
+  /// The capacity of each link, if it has a limit.
+  private let bytesPerSecond: UInt64?
+  /// When each link will have transmitted all that was sent on it.
+  private var busyUntil = LinkTable<UInt64>(repeating: 0)
   private var cuts = LinkTable<Bool>(repeating: false)
   /// The loss rate of each link, in percent.
   private var losses = LinkTable<Int>(repeating: 0)
@@ -26,8 +31,9 @@ package struct Network: Hashable, Sendable {
   private var downNodes: [Bool] = Array(repeating: false, count: LinkTable<Bool>.side)
   private let dropsWhenDown: Bool
 
-  package init(latency: Latency, dropsWhenDown: Bool = false) {
+  package init(latency: Latency, bytesPerSecond: UInt64? = nil, dropsWhenDown: Bool = false) {
     self.latency = latency
+    self.bytesPerSecond = bytesPerSecond
     self.dropsWhenDown = dropsWhenDown
   }
 }
@@ -81,7 +87,8 @@ extension Network {
   mutating func send(_ message: Message, from sender: NodeID, at time: UInt64, cause: Cause, event: Int, isReal: Bool = false) {
     sentCount += 1
     let link = Link(from: sender, to: message.to)
-    let due = max(time + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
+    let departure: UInt64 = transmit(message, on: link, at: time)
+    let due = max(departure + latency.microseconds(on: link, ordinal: carried[link]), lastDue[link])
     let isDropped =
       !isReal
       && latency.randomness.happens(
@@ -92,6 +99,18 @@ extension Network {
     carried[link] += 1
     lastDue[link] = due
     insert(item)
+  }
+
+  /// Queues a message behind the others on its link, and returns when its last byte leaves.
+  private mutating func transmit(_ message: Message, on link: Link, at time: UInt64) -> UInt64 {
+    guard let bytesPerSecond else { return time }
+    busyUntil[link] = max(time, busyUntil[link]) + UInt64(message.wireByteCount) * 1_000_000 / bytesPerSecond
+    return busyUntil[link]
+  }
+
+  /// Keeps links with a limited capacity from beginning another message before a time.
+  mutating func stall(_ links: [Link], until time: UInt64) {
+    for link in links { busyUntil[link] = max(busyUntil[link], time) }
   }
 
   /// Gives the later messages on these links other random delays and losses.

@@ -22,4 +22,6 @@ package enum DrawPurpose: UInt64, Hashable, Sendable, CaseIterable {
   case nodeEntropy = 35
   /// Which part of a write is stored before a crash interrupts it.
   case partialWrite = 36
+  /// The network and the clients of a measurement on links with a limited capacity.
+  case limitedLinks = 37
 }

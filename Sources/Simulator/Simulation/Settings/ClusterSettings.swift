@@ -31,6 +31,11 @@ package struct ClusterSettings: Hashable, Sendable {
   /// The minimum latency in microseconds, indexed by sender and then receiver, with S1 at index 0. If not empty, it overrides
   /// `latencyMicroseconds`. Scenario files store it as round trips, so they need it to be symmetric.
   package var latencyMatrix: [[UInt64]] = []
+  /// The bytes per second that each link carries in each direction, or nil if it has no limit. Only measurements and the soak set this.
+  package var linkBytesPerSecond: UInt64?
+  /// The time that a disk takes to sync. With ``hasSlowDisks`` a node works on meanwhile, and otherwise its loop blocks. Only measurements
+  /// set this.
+  package var syncMicroseconds: UInt64 = 0
   /// The name of each initial voter's site, with S1's first. Empty if the nodes have no sites.
   package var siteNames: [String] = []
   /// Whether a message that is sent to a node while it is down is always lost. If not, it still arrives if the node restarts before the

@@ -9,7 +9,7 @@ package struct NodeLimits: Hashable, Sendable {
   package var fastVoteRepeatsMax = 4
   /// The number of ticks after which a leader chooses an index's value without a quorum of votes (`ProtocolRules.fastDecisionTicks`, rule L3).
   package var fastDecisionTicks = 2
-  /// The number of ticks after which a fast proposal with no outcome is retransmitted (`ProtocolRules.fastRetransmitTicks`, rule L1).
+  /// The fewest ticks after which a fast proposal with no outcome is resent (`ProtocolRules.fastRetransmitTicks`, rule L1).
   package var fastRetransmitTicks = 3
   /// The maximum backoff, in ticks, after another value takes a proposal's index (`ProtocolRules.fastBackOffTicksMax`, rule L1).
   package var fastBackOffTicksMax = 16

@@ -70,7 +70,7 @@ package enum OptionalSetting: UInt8, Hashable, Sendable, CaseIterable {
         guards: [
           .leaderAppendAcknowledges, .votesCountAsAcknowledgements, .directCommitOutOfOrder, .votesCommitWithoutEntry, .releasesWhileClosed,
           .countsWithLaggingConfiguration, .readsIgnoreRelease, .votesNeverExpire, .handoversNotHeld, .compactionEndsProposal,
-          .compactedProposalCalledLost, .ownSlotUnwritten, .proposerCountedTwice, .promisesSentWhileWriting,
+          .compactedProposalCalledLost, .ownSlotUnwritten, .proposerCountedTwice, .promisesSentWhileWriting, .wholeBacklogResent,
         ], guardsNeed: .tuned)
     case .shareCommit:
       Declaration(

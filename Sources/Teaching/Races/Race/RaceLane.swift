@@ -4,9 +4,8 @@ import Simulation
 
 /// One of the clusters in a race, together with a client that retries proposals. The client behaves the same way in every cluster.
 ///
-/// The client retries when its node learns of a new leader, or after the fast track's retransmission timeout. The run's journal records
-/// only inputs, so a retry counts as a new request and is not deduplicated. The client never retries while an earlier attempt is making
-/// progress, but a new leader may still commit an attempt that seemed lost, and the value then commits twice.
+/// The run's journal records only inputs, so a retry counts as a new request and is not deduplicated. A new leader may still commit an
+/// attempt that seemed lost, and the value then commits twice.
 struct RaceLane: Sendable {
   /// A proposal and the client's attempts to commit it.
   struct Submission: Sendable {
@@ -19,9 +18,7 @@ struct RaceLane: Sendable {
     let firstLeader: NodeID?
     /// The position of each attempt in `lane.proposals`. Never empty.
     var attempts: [Int]
-    /// The term of the leader that the proposing node was following when the client last submitted the proposal.
-    var attemptTerm: Term?
-    var ticksSinceAttempt: Int = 0
+    var client: WaitingClient
     /// The event of the original run that made the proposal. Nil if it was made in the race.
     var originalEvent: Int?
     var isRetriedIfLost: Bool = true
@@ -73,12 +70,12 @@ struct RaceLane: Sendable {
   }
 
   /// The time of the next retry, delivery or tick, in microseconds.
-  var nextDue: UInt64 { dueRetry == nil ? lane.nextDue : cluster.time }
+  var nextDue: UInt64 { dueRetry == nil ? cluster.nextDue : cluster.time }
 
   /// Whether no message is in flight, the cluster can make no more progress and the client has nothing to retry.
   var isIdle: Bool {
     cluster.isNetworkQuiet && (cluster.isSettled || !cluster.isQuorumAlive)
-      && !unanswered.contains { needsRetry(submissions[$0]) }
+      && !unanswered.contains { mayRetry(submissions[$0]) && submissions[$0].client.needsRetry(in: cluster) }
   }
 
   /// Whether a client waits at a node that cannot reach the leader, but whose timeout may still bring another.
@@ -87,7 +84,7 @@ struct RaceLane: Sendable {
     let patience = Self.electionTimeoutsMax * cluster.settings.electionTicks
     return unanswered.contains { position in
       let submission = submissions[position]
-      guard submission.ticksSinceAttempt < patience, let node = cluster.node(submission.node) else { return false }
+      guard submission.client.ticksSinceAttempt < patience, let node = cluster.node(submission.node) else { return false }
       return !cluster.isConnected(node.id, leader) && cluster.reachesQuorum(node)
     }
   }
@@ -99,7 +96,7 @@ struct RaceLane: Sendable {
       return
     }
     let input = lane.backend.withCluster { $0.nextDueInput }
-    lane.play(input, isLossy: true)
+    lane.play(input)
     updateSubmissions(afterTick: input == .tick(nil))
   }
 
@@ -154,10 +151,10 @@ struct RaceLane: Sendable {
     let trafficBefore = allTraffic
     if let attempt = submit(input) {
       openingTraffic = openingTraffic ?? trafficBefore
-      let node: NodeID = lane.proposals[attempt].request.client
+      let request: RequestID = lane.proposals[attempt].request
       let submission = Submission(
-        action: action, input: input, node: node, firstTerm: cluster.leaderTermLast, firstLeader: cluster.leader,
-        attempts: [attempt], attemptTerm: cluster.leader(of: node)?.term)
+        action: action, input: input, node: request.client, firstTerm: cluster.leaderTermLast, firstLeader: cluster.leader,
+        attempts: [attempt], client: WaitingClient(proposing: request, in: cluster))
       unanswered.append(submissions.count)
       submissions.append(submission)
     }
@@ -180,13 +177,13 @@ struct RaceLane: Sendable {
     let cluster = cluster
     let term = cluster.leaderTermLast
     for position in unanswered {
-      if afterTick { submissions[position].ticksSinceAttempt += 1 }
+      if afterTick { submissions[position].client.tick() }
       if afterTick && !cluster.hasWorkingLeader(for: submissions[position].node) { submissions[position].sawOutage = true }
       if term != submissions[position].firstTerm { submissions[position].sawElection = true }
       if cluster.running(submissions[position].node) == nil { submissions[position].sawProposerDown = true }
     }
     if cluster.requestHistory.lastChange != notedChange { forgetAnswered(in: cluster.requestHistory) }
-    dueRetry = unanswered.first { isRetryDue(submissions[$0], in: cluster) }
+    dueRetry = unanswered.first { submissions[$0].client.isRetryDue(in: cluster) && mayRetry(submissions[$0]) }
   }
 
   private mutating func forgetAnswered(in history: RequestHistory) {
@@ -204,44 +201,15 @@ struct RaceLane: Sendable {
 // MARK: Retries
 
 extension RaceLane {
-  private func isRetryDue(_ submission: Submission, in cluster: Cluster) -> Bool {
-    guard submission.isRetriedIfLost else { return false }
-    let hasTimedOut = submission.ticksSinceAttempt >= max(cluster.settings.limits.fastRetransmitTicks, 1)
-    guard hasTimedOut || cluster.leader(of: submission.node)?.term != submission.attemptTerm else { return false }
-    return needsRetry(submission)
-  }
+  private func mayRetry(_ submission: Submission) -> Bool { submission.isRetriedIfLost && committedAttempt(of: submission) == nil }
 
   private mutating func retry(_ position: Int) {
     var submission: Submission = submissions[position]
-    if let attempt = submit(submission.input) { submission.attempts.append(attempt) }
-    submission.attemptTerm = cluster.leader(of: submission.node)?.term
-    submission.ticksSinceAttempt = 0
+    let attempt: Int? = submit(submission.input)
+    if let attempt { submission.attempts.append(attempt) }
+    submission.client.noteAttempt(attempt.map { lane.proposals[$0].request }, in: cluster)
     submissions[position] = submission
     updateSubmissions(afterTick: false)
-  }
-
-  /// Returns whether the client should retry: every attempt to propose the value has been lost, and a new attempt could succeed.
-  private func needsRetry(_ submission: Submission) -> Bool {
-    guard submission.isRetriedIfLost, committedAttempt(of: submission) == nil else { return false }
-    guard let leader = cluster.leader(of: submission.node) else { return false }
-    guard cluster.node(submission.node)?.resendsProposals == false else { return false }
-    let requests: [RequestID?] = submission.attempts.map { lane.proposals[$0].request }
-    let isInFlight: Bool = cluster.network.messages.contains { item in
-      item.message.kind == .propose && item.message.to == leader.replica.id && !item.isDroppedByLink && requests.contains(item.request)
-    }
-    return !isInFlight && !isAppended(submission, at: leader)
-  }
-
-  /// Whether an attempt is among the leader's uncommitted entries.
-  private func isAppended(_ submission: Submission, at leader: RunningNode) -> Bool {
-    let requests: [RequestID] = submission.attempts.map { lane.proposals[$0].request }
-    var index: LogIndex = leader.replica.log.lastPosition.index
-    while index > leader.replica.log.committed {
-      let entry: Entry? = leader.replica.log.entry(at: index)
-      if let entry, let command = ApplicationCommand(decoding: entry.data), requests.contains(command.request) { return true }
-      index = index.advanced(by: -1)
-    }
-    return false
   }
 }
 
@@ -332,7 +300,7 @@ extension RaceLane {
     if submission.sawElection || needsLeader(submission, result) {
       let isCutOff: Bool =
         cluster.leader.flatMap(cluster.running).map {
-          cluster.network.isCut(Link(from: submission.node, to: $0.replica.id)) && !isAppended(submission, at: $0)
+          cluster.network.isCut(Link(from: submission.node, to: $0.replica.id)) && !submission.client.isAppended(at: $0)
         } == true
       return isCutOff && !result.isAnswered ? .link : .election
     }
@@ -356,14 +324,7 @@ extension FallBack {
 
 extension Cluster {
   fileprivate func hasWorkingLeader(for client: NodeID) -> Bool {
-    guard let leader = leader(of: client).flatMap({ node($0.replica.id) }) else { return false }
+    guard let leader = reachableLeader(of: client).flatMap({ node($0.replica.id) }) else { return false }
     return reachesQuorum(leader)
-  }
-
-  /// Returns the leader that a node follows, provided that it is still leading and the node can reach it.
-  fileprivate func leader(of node: NodeID) -> RunningNode? {
-    guard let id = running(node)?.leader, let leader = running(id), leader.role == .leader else { return nil }
-    if id != node && network.isCut(Link(from: node, to: id)) { return nil }
-    return leader
   }
 }

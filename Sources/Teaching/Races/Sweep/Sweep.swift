@@ -93,7 +93,8 @@ package struct Sweep: Sendable {
     let times = (0..<count).map { start + randomness.draw(.action, ordinal: $0, below: count * spacing) }.sorted()
     for (number, time) in times.enumerated() where lane.cluster.eventCount < Self.eventCountMax {
       let choice = randomness.draw(.target, ordinal: UInt64(number), below: UInt64(followers.count))
-      lane.propose(at: followers[Int(choice)], time: time)
+      lane.play(until: time)
+      lane.propose("v\(number)", at: followers[Int(choice)])
     }
     lane.awaitAnswers()
     return lane.meter

@@ -45,8 +45,7 @@ package struct SweepCluster: Sendable {
   package var modes: [ComparedMode] { ComparedMode.all(for: settings) }
 
   func lane(_ mode: ComparedMode, lossPermille: Int) -> Lane<Cluster> {
-    var lane = Lane<Cluster>(mode.settings(from: settings), leader: leader, lossPermille: lossPermille)
-    if mode == .directOnly { lane.apply(.fastProposals(false)) }
+    var lane = Lane<Cluster>(mode.settings(from: settings), mode: mode, leader: leader, lossPermille: lossPermille)
     // A proposer leaves the fast track alone until a heartbeat has told it that the leader moves losers.
     lane.finishNextHeartbeat()
     for input in impairments { lane.apply(input) }

@@ -45,8 +45,8 @@ package struct NetworkPlan: Hashable, Sendable {
   package var followers: [NodeID] { microseconds.indices.dropFirst().map { NodeID($0 + 1) } }
 
   /// Returns the settings of a cluster on this network.
-  func settings(seed: UInt64, mode: TrackMode) -> ClusterSettings {
-    var settings = mode.settings
+  func settings(seed: UInt64, mode: ComparedMode) -> ClusterSettings {
+    var settings = mode.standardSettings
     settings.seed = seed
     apply(to: &settings)
     return settings

@@ -19,31 +19,31 @@ package struct SiteComparison: Sendable {
   }
 
   /// Eager append is left out, because a lone write takes as long with it as with the tuned settings.
-  package static let modes: [TrackMode] = [.classic, .fast, .tuned, .acks, .direct, .suspended, .recommended]
+  package static let modes: [ComparedMode] = [.classic, .paper, .tuned, .acks, .direct, .directOnly, .recommended]
 
   package let network: SiteNetwork
-  private var outcomes: [TrackMode: [Outcome]] = [:]
+  private var outcomes: [ComparedMode: [Outcome]] = [:]
 
   /// - Parameter modes: The modes to measure. The others must not be asked for.
-  package init(_ network: SiteNetwork, modes: [TrackMode] = Self.modes) throws(UnansweredWrite) {
+  package init(_ network: SiteNetwork, modes: [ComparedMode] = Self.modes) throws(UnansweredWrite) {
     self.network = network
     for mode in modes {
       for leader in network.names.indices { outcomes[mode, default: []].append(try Self.measure(mode, on: network, leader: leader)) }
     }
   }
 
-  package subscript(mode: TrackMode, leader leader: Int) -> Outcome { outcomes[mode, default: []][leader] }
+  package subscript(mode: ComparedMode, leader leader: Int) -> Outcome { outcomes[mode, default: []][leader] }
 
   /// The first of the sites that, as the leader, give the lowest mean wait over all sites.
-  package func bestLeader(_ mode: TrackMode) -> Int {
+  package func bestLeader(_ mode: ComparedMode) -> Int {
     network.names.indices.min { self[mode, leader: $0].meanMicroseconds < self[mode, leader: $1].meanMicroseconds } ?? 0
   }
 
-  package static func measure(_ mode: TrackMode, on network: SiteNetwork, leader: Int) throws(UnansweredWrite) -> Outcome {
-    var settings = mode.settings
+  package static func measure(_ mode: ComparedMode, on network: SiteNetwork, leader: Int) throws(UnansweredWrite) -> Outcome {
+    var settings = mode.standardSettings
     settings.startsUncontended = true
     network.apply(to: &settings, leader: leader)
-    var idle = Lane(ledByFirst: settings, mode: mode, lossPermille: 0)
+    var idle = Lane(settings, mode: mode)
     idle.finishNextHeartbeat()
     var waits = [UInt64](repeating: 0, count: network.names.count)
     var messageCount = 0

@@ -1,15 +1,15 @@
 import Raft
 import Simulation
 
-/// The results of each ``TrackMode`` with the same seeds, network, losses and proposals.
+/// The results of each ``ComparedMode`` with the same seeds, network, losses and proposals.
 package struct TrackComparison: Hashable, Sendable {
   package let plan: NetworkPlan
   package let workload: TrackWorkload
   /// The number of messages lost per thousand.
   package let lossPermille: Int
-  package let figures: [TrackMode: TrackFigures]
+  package let figures: [ComparedMode: TrackFigures]
   /// The delays as the Results pane counts them. Empty unless they were asked for.
-  package let delays: [TrackMode: MedianDelays]
+  package let delays: [ComparedMode: MedianDelays]
 
   /// Measures one cluster for each combination of seed, mode and group of proposers. In each round, every proposer in the group proposes
   /// one value. The next round starts when every node knows that those values are committed. If two workloads have a group of proposers
@@ -18,16 +18,16 @@ package struct TrackComparison: Hashable, Sendable {
   /// - Parameter countsDelays: Whether to keep a record of each request, which is slower.
   package static func measure(
     _ workloads: [TrackWorkload], plan: NetworkPlan, lossPermille: Int, seeds: ClosedRange<UInt64>, rounds: Int,
-    modes: [TrackMode] = TrackMode.indirect, countsDelays: Bool = false
+    modes: [ComparedMode] = ComparedMode.indirect, countsDelays: Bool = false
   ) -> [TrackComparison] {
-    var measured: [TrackMode: [[NodeID]: [ProposalMeter]]] = [:]
-    func meters(of group: [NodeID], mode: TrackMode, isBusy: Bool) -> [ProposalMeter] {
+    var measured: [ComparedMode: [[NodeID]: [ProposalMeter]]] = [:]
+    func meters(of group: [NodeID], mode: ComparedMode, isBusy: Bool) -> [ProposalMeter] {
       if !isBusy, let known: [ProposalMeter] = measured[mode]?[group] { return known }
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
         settings.startsUncontended = isBusy
         settings.recordsDecisions = countsDelays
-        var lane: Lane<Cluster> = Lane(ledByFirst: settings, mode: mode, lossPermille: lossPermille)
+        var lane: Lane<Cluster> = Lane(settings, mode: mode, lossPermille: lossPermille)
         if isBusy { lane.keepLeaderBusy() }
         for _ in 0..<(isBusy ? 1 : rounds) { lane.propose(at: group) }
         lane.meter.requests = Array(lane.cluster.requestHistory.records)
@@ -38,10 +38,10 @@ package struct TrackComparison: Hashable, Sendable {
     }
     return workloads.map { workload in
       let groups: [[NodeID]] = workload.groups(nodeCount: plan.microseconds.count)
-      func pooled(_ mode: TrackMode) -> [ProposalMeter] { groups.flatMap { meters(of: $0, mode: mode, isBusy: workload == .busy) } }
+      func pooled(_ mode: ComparedMode) -> [ProposalMeter] { groups.flatMap { meters(of: $0, mode: mode, isBusy: workload == .busy) } }
       let classic: [ProposalMeter] = pooled(.classic)
-      var figures: [TrackMode: TrackFigures] = [.classic: TrackFigures(classic, seedCount: seeds.count)]
-      var delays: [TrackMode: MedianDelays] = [:]
+      var figures: [ComparedMode: TrackFigures] = [.classic: TrackFigures(classic, seedCount: seeds.count)]
+      var delays: [ComparedMode: MedianDelays] = [:]
       for mode in modes {
         let meters = mode == .classic ? classic : pooled(mode)
         if mode != .classic { figures[mode] = TrackFigures(meters, classic: classic, seedCount: seeds.count) }
@@ -52,10 +52,10 @@ package struct TrackComparison: Hashable, Sendable {
   }
 
   /// The results of one mode.
-  package subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
+  package subscript(mode: ComparedMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
 }
 
-/// The results of each ``TrackMode`` when only a classic quorum of nodes is alive.
+/// The results of each ``ComparedMode`` when only a classic quorum of nodes is alive.
 package struct DegradedComparison: Hashable, Sendable {
   /// The cluster sizes to measure, each with the largest number of nodes that can be down while a majority is still running.
   package static let clusters: [(nodeCount: Int, downCount: Int)] = [(3, 1), (5, 2), (7, 3)]
@@ -66,23 +66,23 @@ package struct DegradedComparison: Hashable, Sendable {
   package let downCount: Int
   /// The number of values that the follower proposes at once.
   package let window: Int
-  package let figures: [TrackMode: TrackFigures]
+  package let figures: [ComparedMode: TrackFigures]
 
   /// Measures the latency of one follower's proposals, with a latency of 10 ms between any two nodes.
-  package init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>, modes: [TrackMode] = TrackMode.indirect) {
+  package init(nodeCount: Int, downCount: Int, window: Int, seeds: ClosedRange<UInt64>, modes: [ComparedMode] = ComparedMode.indirect) {
     self.nodeCount = nodeCount
     self.downCount = downCount
     self.window = window
     let plan = NetworkPlan(
       name: "even", title: "even", microseconds: NetworkPlan.even(nodeCount, 10_000), jitterMicroseconds: 2_000, tickMicroseconds: 100_000)
-    var figures: [TrackMode: TrackFigures] = [:]
+    var figures: [ComparedMode: TrackFigures] = [:]
     for mode in modes {
       let meters: [ProposalMeter] = seeds.map { seed in
         var settings: ClusterSettings = plan.settings(seed: seed, mode: mode)
         // With `yieldsUnderContention`, a node forwards its first proposals to the leader instead of using the fast track. This measurement
         // makes only one batch of proposals, so turn the setting off.
         settings.yieldsUnderContention = false
-        var lane: Lane<Cluster> = Lane(ledByFirst: settings, mode: mode, lossPermille: 0)
+        var lane: Lane<Cluster> = Lane(settings, mode: mode)
         lane.crash((0..<downCount).map { NodeID(nodeCount - $0) })
         lane.propose(at: [2], count: window)
         return lane.meter
@@ -93,10 +93,10 @@ package struct DegradedComparison: Hashable, Sendable {
   }
 
   /// The results of one mode.
-  package subscript(mode: TrackMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
+  package subscript(mode: ComparedMode) -> TrackFigures { figures[mode] ?? TrackFigures([]) }
 
   /// How much longer the proposer's median wait is than in classic Raft, in milliseconds. Negative if it is shorter.
-  package func extraMilliseconds(_ mode: TrackMode) -> Double? {
+  package func extraMilliseconds(_ mode: ComparedMode) -> Double? {
     guard let own = self[mode].millisecondsAtProposer, let classic = self[.classic].millisecondsAtProposer else { return nil }
     return own.median - classic.median
   }

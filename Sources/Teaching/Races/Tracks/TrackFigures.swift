@@ -1,7 +1,7 @@
 import Raft
 import Simulation
 
-/// The latency and traffic of one ``TrackMode`` in one experiment. Each ``Spread`` is nil if it has no samples.
+/// The latency and traffic of one ``ComparedMode`` in one experiment. Each ``Spread`` is nil if it has no samples.
 package struct TrackFigures: Hashable, Sendable {
   /// A summary of a distribution.
   package struct Spread: Hashable, Sendable {

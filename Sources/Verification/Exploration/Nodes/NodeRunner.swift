@@ -99,6 +99,9 @@ struct NodeRunner {
   }
 
   private mutating func step(_ message: Message) {
+    // The search keeps one copy of a message for all its receivers.
+    var message: Message = message
+    message.to = raft.replica.id
     setNextContentID()
     try? raft.step(message)
     drainReadys()

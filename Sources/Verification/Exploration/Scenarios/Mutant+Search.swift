@@ -21,6 +21,7 @@ extension Mutant {
     case [.ownSlotUnwritten]: "proposers that store entries"
     case [.mergesAcrossTerms]: "several messages handled in one Ready batch"
     case [.resentForwardHasNoTerm], [.forwardOutlivesLeader]: "proposers that forward"
+    case [.wholeBacklogResent]: "links with a limited capacity"
     case _ where rules.contains(where: BrokenRules.ofApplications.contains): "the application's habits"
     default: nil
     }

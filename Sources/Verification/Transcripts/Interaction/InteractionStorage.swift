@@ -31,6 +31,8 @@ package struct InteractionStorage: Storage, Hashable {
     return newest
   }
 
+  package mutating func store(_ note: StorageNote) { memory.store(note) }
+
   /// Persists a write.
   ///
   /// - Throws: ``StorageError``. An out-of-date snapshot is an error here, because a node should never ask to store one.

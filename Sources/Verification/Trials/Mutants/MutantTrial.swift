@@ -104,6 +104,7 @@ extension ScheduleFailure {
     case .revived: "revived"
     case .repeated: "committed twice"
     case .multiplied: "resent"
+    case .congested: "never recovers"
     }
   }
 }

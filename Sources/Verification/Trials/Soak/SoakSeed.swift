@@ -24,10 +24,14 @@ package struct SoakSeed: Sendable {
   /// The comparison with classic Raft. Nil unless the schedule passed, the cluster has more than one node, and both `appendsEagerly` and
   /// `avoidsStalls` are enabled.
   package let differential: DifferentialTrial?
+  /// Whether the seed also stalled slow links. It does so only if everything else has passed.
+  package let hasStallTrial: Bool
   private let ignoredCheckers: [String]
 
   /// The cluster sizes that consecutive seeds cycle through.
   package static let nodeCounts = [3, 4, 5, 7]
+  /// One seed in this many has a ``StallTrial``. It shares no factor with the cycles of sizes and of mixed settings.
+  private static let stallTrialPeriod: UInt64 = 9
 
   /// Runs the schedule for a seed. Violations found by `ignoredCheckers` do not stop the run.
   ///
@@ -52,12 +56,17 @@ package struct SoakSeed: Sendable {
     let enabled: OptionalSettings = schedule.cluster.settings.options.filter { $0.needsFastTrack }
     let compares: Bool = schedule.failure == nil && enabled[.eager] && enabled[.avoidStalls] && count > 1
     differential = compares ? DifferentialTrial(seed: seed, nodeCount: count, options: enabled, mutants: mutants) : nil
-    failure = schedule.failure ?? differential?.failure
+    let earlierFailure: ScheduleFailure? = schedule.failure ?? differential?.failure
+    hasStallTrial = earlierFailure == nil && count > 1 && seed.isMultiple(of: Self.stallTrialPeriod)
+    failure = hasStallTrial ? StallTrial(like: schedule.cluster.settings).run() : earlierFailure
   }
 
   /// Returns the schedule as a scenario file. A schedule that violates a safety property is shrunk first, which takes hundreds of replays.
   package func scenarioText() -> String {
     let title: String = "Seed \(seed): \(failure?.description ?? "nothing went wrong")"
+    if hasStallTrial && failure != nil {
+      return "# \(title)\n# No command limits the capacity of a link, so only the seed repeats this run.\n"
+    }
     if let differential, differential.failure != nil { return differential.scenarioText(title: title) }
     let text = schedule.scenarioText(title: title)
     guard case .violation(let violation) = failure, let scenario = try? Scenario.parse(text, file: "seed", rules: .current) else {

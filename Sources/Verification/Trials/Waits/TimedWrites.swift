@@ -3,14 +3,6 @@ import Simulation
 
 /// Writes at fixed times on a fixed network that S1 leads, so that each one's wait can be compared between modes.
 package struct TimedWrites: Sendable {
-  package enum Mode: Hashable, Sendable {
-    case classic
-    /// The recommended settings, apart from those listed.
-    case recommended(without: [OptionalSetting] = [])
-    /// The recommended settings with fast proposals suspended.
-    case suspended
-  }
-
   /// The number of nodes, their latencies, the tick and the message limit.
   package let network: ClusterSettings
   package let seed: UInt64
@@ -22,6 +14,8 @@ package struct TimedWrites: Sendable {
   /// Whether they crash just after S1's election.
   package var crashesUnderLeader: Bool = false
   package var syncMicroseconds: UInt64 = 0
+  /// Whether a node's loop does nothing else while it syncs. Otherwise it writes asynchronously.
+  package var blocksWhileSyncing: Bool = false
   /// Whether S1 gets its share of the writes. Otherwise only the followers do.
   package var isLeaderBusy: Bool = false
   package var lossPercent: Int = 0
@@ -30,8 +24,6 @@ package struct TimedWrites: Sendable {
 
   /// An election takes a pre-vote, a vote and the first append, which is five message delays and at most as many syncs.
   private static let electionStepCount: UInt64 = 5
-  /// A write that has no answer this many ticks after the last one was made gets none.
-  private static let patienceTicks: UInt64 = 30
 
   private enum Draw: UInt64 { case pause, writer, padding }
 
@@ -42,53 +34,51 @@ package struct TimedWrites: Sendable {
   }
 
   /// The microseconds until each write was applied at its node, or nil if it never was.
-  package func waits(_ mode: Mode) -> [UInt64?] {
-    var run: SyncingCluster = electedCluster(mode)
-    var writes: [(request: RequestID?, start: UInt64)] = []
+  ///
+  /// - Parameter omitted: The settings to leave out of the mode.
+  package func waits(_ mode: ComparedMode, without omitted: [OptionalSetting] = []) -> [UInt64?] {
+    var settings: ClusterSettings = mode.settings(from: recommendedSettings)
+    for setting in omitted { settings.options[setting] = false }
+    var lane = Lane(unelected: settings, mode: mode, lossPermille: 10 * lossPercent)
+    elect(in: &lane)
+    lane.isLossy = true
     let meanPause = UInt64(Double(meanRoundTrip) / load)
     for number in 0..<count {
-      run.play(until: run.cluster.time + draw(.pause, number, below: 2 * meanPause + 1))
-      run.apply(.propose(node: writer(of: number), value: value(of: number)))
-      writes.append((run.cluster.requests.last?.id, run.cluster.time))
+      lane.play(until: lane.cluster.time + draw(.pause, number, below: 2 * meanPause + 1))
+      lane.propose(value(of: number), at: writer(of: number))
     }
-    run.play(until: run.cluster.time + Self.patienceTicks * tickMicroseconds) { $0.answeredAt.count == count }
-    return writes.map { write in write.request.flatMap { run.answeredAt[$0] }.map { $0 - write.start } }
+    lane.awaitAnswers()
+    return lane.proposals.map { $0.result.microsecondsUntilApplied }
   }
 
-  /// A cluster in which the news of S1's election has just had time to reach every node.
-  private func electedCluster(_ mode: Mode) -> SyncingCluster {
-    var run = SyncingCluster(settings(mode), syncMicroseconds: syncMicroseconds)
-    if mode == .suspended { run.apply(.fastProposals(false)) }
-    run.play(until: syncMicroseconds)
+  /// Elects S1, and plays until the news of that has just had time to reach every node.
+  private func elect(in lane: inout Lane<Cluster>) {
+    lane.play(until: syncMicroseconds)
     let step: UInt64 = (links.map { network.usualLatency(on: $0) }.max() ?? 0) + syncMicroseconds
     if downCount > 0 && !crashesUnderLeader {
-      run.apply(.campaign(NodeID(network.nodeCount)))
-      run.play(until: run.cluster.time + 3 * Self.electionStepCount * step)
-      for node in nodes.suffix(downCount) { run.crash(node) }
+      lane.apply(.campaign(NodeID(network.nodeCount)))
+      lane.play(until: lane.cluster.time + 3 * Self.electionStepCount * step)
+      for node in nodes.suffix(downCount) { lane.apply(.crash(node, .now)) }
       // The former leader's last messages would make a node refuse its vote.
-      run.play(until: run.cluster.time + step)
-      for node in nodes.dropLast(downCount) { run.apply(.forgetLeader(node)) }
+      lane.play(until: lane.cluster.time + step)
+      for node in nodes.dropLast(downCount) { lane.apply(.forgetLeader(node)) }
     }
-    run.apply(.campaign(1))
-    run.play(until: run.cluster.time + Self.electionStepCount * step)
+    lane.apply(.campaign(1))
+    lane.play(until: lane.cluster.time + Self.electionStepCount * step)
     if crashesUnderLeader {
-      for node in nodes.suffix(downCount) { run.crash(node) }
+      for node in nodes.suffix(downCount) { lane.apply(.crash(node, .now)) }
     }
-    if lossPercent > 0 { run.apply(.loseMessages(links, percent: lossPercent)) }
-    return run
   }
 
-  private func settings(_ mode: Mode) -> ClusterSettings {
+  private var recommendedSettings: ClusterSettings {
     var settings: ClusterSettings = network
     settings.adoptRecommended()
     settings.seed = seed
     settings.jitterMicroseconds = 0
     settings.tickMicroseconds = tickMicroseconds
+    settings.syncMicroseconds = syncMicroseconds
+    settings.hasSlowDisks = syncMicroseconds > 0 && !blocksWhileSyncing
     settings.recordsDecisions = false
-    settings.fastPath = mode != .classic
-    if mode == .classic { settings.options = [] }
-    guard case .recommended(let omitted) = mode else { return settings }
-    for setting in omitted { settings.options[setting] = false }
     return settings
   }
 

@@ -21,10 +21,12 @@ package struct WaitTable: Sendable {
 
   package static let loads: [Double] = [0.02, 0.3, 4]
 
+  package let lossPercent: Int
   package let rows: [Row]
 
   /// - Parameter writeCount: The number of writes for each seed.
-  package init(network: ClusterSettings, syncMicroseconds: UInt64, seeds: ClosedRange<UInt64>, writeCount: Int) {
+  package init(network: ClusterSettings, syncMicroseconds: UInt64, lossPercent: Int, seeds: ClosedRange<UInt64>, writeCount: Int) {
+    self.lossPercent = lossPercent
     let downCountMax: Int = network.nodeCount - QuorumSize.classic(voters: network.nodeCount)
     let failovers: [Outage] = (0...downCountMax).map { Outage(downCount: $0, isUnderLeader: false) }
     let outages: [Outage] = failovers + failovers.dropFirst().map { Outage(downCount: $0.downCount, isUnderLeader: true) }
@@ -36,6 +38,7 @@ package struct WaitTable: Sendable {
           writes.downCount = outage.downCount
           writes.crashesUnderLeader = outage.isUnderLeader
           writes.syncMicroseconds = syncMicroseconds
+          writes.lossPercent = lossPercent
           return writes
         }
         return Self.row(of: trials, outage: outage, load: load)
@@ -44,12 +47,12 @@ package struct WaitTable: Sendable {
   }
 
   private static func row(of trials: [TimedWrites], outage: Outage, load: Double) -> Row {
-    func waits(_ mode: TimedWrites.Mode) -> [UInt64?] { trials.flatMap { $0.waits(mode) } }
+    func waits(_ mode: ComparedMode) -> [UInt64?] { trials.flatMap { $0.waits(mode) } }
     let classic: [UInt64?] = waits(.classic)
     let answered: [UInt64] = classic.compactMap { $0 }
     let meanMicroseconds: Double = Double(answered.reduce(0, +)) / Double(max(answered.count, 1))
     return Row(
       outage: outage, load: load, classicMilliseconds: meanMicroseconds / 1000,
-      recommended: WaitRatios(waits(.recommended()), classic: classic), suspended: WaitRatios(waits(.suspended), classic: classic))
+      recommended: WaitRatios(waits(.recommended), classic: classic), suspended: WaitRatios(waits(.directOnly), classic: classic))
   }
 }

@@ -140,11 +140,11 @@ extension Rule {
     case .e10:
       Text("E10", "moving the loser", "the leader appends a proposal that has lost its index at once, at the end of its log.")
     case .e12:
-      Text("E12", "stepping aside", "a proposer whose fast proposal gained no time goes through the leader, and tries again later.")
+      Text("E12", "stepping aside", "a proposer goes through the leader while a fast proposal would gain it no time.")
     case .e13:
       Text(
         "E13", "resending a forward",
-        "a follower forwards a proposal again until it sees it appended. The leader recognizes the copies, and appends one.")
+        "in release 0.13, a follower forwards a proposal again until it sees it appended. The leader appends one copy.")
     case .majority:
       Text(
         "majority", "Raft paper §5.2", "elections and commits need more than half of the voters, so any two quorums share a voter.",

@@ -18,6 +18,7 @@ extension FallBack {
     case .unproven: return ["its node had yet to see a proposal commit without rivals", "its node had not proposed alone yet"]
     case .steppedAside(.acknowledgementsFirst):
       return ["its node stepped aside, as acks had beaten the votes", "its node had stepped aside"]
+    case .steppedAside(.fewVoters): return ["with at most three voters, its node goes through the leader", "its node had stepped aside"]
     case .steppedAside(.slowDisk): return ["its node stepped aside, as its disk was too slow to gain", "its node had stepped aside"]
     case .lostIndex(let index, let winner):
       let rival = winner.map(Self.label) ?? "another value"

@@ -107,8 +107,9 @@ import Testing
     try node.step(Message(kind: .heartbeat, to: 2, from: 1, term: 3))
     try node.step(Message(kind: .heartbeat, to: 2, from: 3, term: 2, commit: 9))
     #expect(throws: RaftError.self) { try node.step(Message(kind: .heartbeat, to: 2, from: 1, term: 4, commit: 2)) }
-    #expect(node.haltReason?.contains("runs on an old copy") == true)
     #expect(node.ready().committedEntries.isEmpty)
+    node.advance()
+    #expect(node.haltReason?.contains("runs on an old copy") == true)
   }
 
   @Test("A forwarded proposal that the network repeats is applied once", arguments: [false, true]) func repeatedForward(fast: Bool) throws {

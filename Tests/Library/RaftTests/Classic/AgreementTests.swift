@@ -32,9 +32,7 @@ import Testing
     }
   }
 
-  @Test("A read waiting for the first commit survives a role change and is answered in the node's next term as leader") func postponedRead()
-    throws
-  {
+  @Test("A leader that steps down drops the reads that wait for its first commit") func postponedRead() throws {
     var cluster = try Classic.unled(3)
     cluster.isLost = { $0.kind == .appendResponse }
     try cluster[1].campaign()
@@ -42,19 +40,14 @@ import Testing
     cluster[1].readIndex(context: [1])
     cluster[3].readIndex(context: [3])
     try cluster.settle()
-    // Node 2 takes over and commits. Node 1 still has its pending reads.
+    #expect(cluster[1].replica.postponedReads.count == 2)
     cluster.isLost = { _ in false }
     try cluster[2].campaign()
     try cluster.settle()
-    #expect(cluster.role(1) == .follower && cluster.readStates.allSatisfy(\.isEmpty))
-    try cluster[2].propose([7])
-    try cluster.settle()
+    #expect(cluster.role(1) == .follower && cluster[1].replica.postponedReads.isEmpty)
     try cluster[1].campaign()
     try cluster.settle()
-    // The read index is that of the no-op from node 1's second term as leader, so it covers every earlier commit.
-    #expect(cluster.commit(1) == 5)
-    #expect(cluster.readStates[0] == [ReadState(index: 5, requestContext: [1])])
-    #expect(cluster.readStates[2] == [ReadState(index: 5, requestContext: [3])])
+    #expect(cluster.role(1) == .leader && cluster.readStates.allSatisfy(\.isEmpty))
   }
 
   @Test("A restart drops pending reads") func postponedReadAndRestart() throws {

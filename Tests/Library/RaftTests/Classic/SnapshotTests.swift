@@ -154,6 +154,7 @@ private struct SlowSnapshotStorage: Storage {
   var disk: MemoryStorage
   var isBusy = true
 
+  mutating func store(_ note: StorageNote) { disk.store(note) }
   func initialState() throws(StorageError) -> InitialState { disk.initialState() }
   func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {
     try disk.entries(from: first, to: end, sizeInBytesMax: sizeInBytesMax)

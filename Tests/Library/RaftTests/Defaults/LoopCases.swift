@@ -52,6 +52,7 @@ private struct OwnStorage: Storage {
       }
     }
   }
+  func store(_ note: StorageNote) throws(StorageError) { throw .unavailable }
   func initialState() throws(StorageError) -> InitialState {
     InitialState(hardState: state, confState: latest.confState, slots: slots.values.sorted { $0.index < $1.index })
   }

@@ -40,7 +40,7 @@ func restartAfterHalt(_ start: StartingPoint) throws -> Verdict {
   return (net.role(survivor) != .leader, "node 1 has elected node \(survivor)")
 }
 
-/// The application has reported a failed transfer, and the next one takes a hundred election timeouts.
+/// The application has reported a transfer that arrived and one that failed, and the next one takes a hundred election timeouts.
 func slowTransfer(_ start: StartingPoint) throws -> Verdict {
   let net = try Net(start, voters: 3)
   net.isolate(3)
@@ -50,6 +50,7 @@ func slowTransfer(_ start: StartingPoint) throws -> Verdict {
   try net.ticks(2)
   net.passes = { $0.kind != .snapshot }
   try net.ticks(1)
+  net.nodes[1]!.reportSnapshot(2, succeeded: true)
   net.reportsSnapshots = false
   var copies: [Message] = []
   net.onSend = { if $0.kind == .snapshot { copies.append($0) } }

@@ -8,6 +8,8 @@ import Raft
 struct RecordStorage: DurableStorage {
   /// The contents of the log file.
   private(set) var records: [StorageWrite]
+  /// The rejected membership changes, which have records of their own on disk.
+  private(set) var rejections: [RejectedChange]
   /// The number of records that would survive a crash.
   private(set) var syncedCount: Int
   /// If set, writes fail with this error.
@@ -20,8 +22,9 @@ struct RecordStorage: DurableStorage {
   private var log: [Entry] = []
 
   /// Replays the records of a log file. A new node has none.
-  init(records: [StorageWrite] = []) {
+  init(records: [StorageWrite] = [], rejections: [RejectedChange] = []) {
     self.records = records
+    self.rejections = rejections
     syncedCount = records.count
     for record in records { take(record) }
   }
@@ -31,6 +34,13 @@ struct RecordStorage: DurableStorage {
     records.append(write)
     if mustSync { syncedCount = records.count }
     take(write)
+  }
+
+  mutating func store(_ note: StorageNote) throws(StorageError) {
+    switch note {
+    case .lostState(let state): try write(StorageWrite(hardState: state), mustSync: true)
+    case .rejectedChange(let change): rejections.append(change)
+    }
   }
 
   /// Saves a snapshot of the application's state, keeping the entries after it.
@@ -61,7 +71,9 @@ struct RecordStorage: DurableStorage {
   }
 
   func initialState() throws(StorageError) -> InitialState {
-    InitialState(hardState: state, confState: latest.confState, slots: slots.values.sorted { $0.index < $1.index })
+    var initial = InitialState(hardState: state, confState: latest.confState, slots: slots.values.sorted { $0.index < $1.index })
+    initial.rejectedChanges = rejections.filter { $0.index > latest.index }
+    return initial
   }
 
   var membershipSource: MembershipSource { .snapshot }

@@ -89,7 +89,7 @@ import Testing
     servers[follower].outbox = []
     try tick(&servers, 100)
     #expect(servers[follower].answers.map(\.0) == [number])
-    #expect(servers[follower].answers.map(\.1) == [fast ? .committed(3) : .unknown])
+    #expect(servers[follower].answers.map(\.1) == [.unknown])
   }
 
   @Test("The asynchronous loop survives a leader that removes itself while it is writing", arguments: [false, true])

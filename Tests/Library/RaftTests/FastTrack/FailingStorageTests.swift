@@ -8,6 +8,7 @@ private struct FailingStorage: Storage {
   /// The error that failing reads throw.
   var error = StorageError.unavailable
 
+  mutating func store(_ note: StorageNote) { disk.store(note) }
   func initialState() throws(StorageError) -> InitialState { disk.initialState() }
 
   func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {

@@ -117,7 +117,7 @@ import Testing
     cluster.isLost = { isCutOffFromLeader && $0.from == 2 && $0.to == 3 }
     cluster[1].transferLeader(to: 2)
     try cluster.settle()
-    if isCutOffFromLeader { try cluster.tick(3) }
+    if isCutOffFromLeader { try cluster.tick(6) }
     #expect(cluster.handovers.count == 1 && cluster.payloads(2) == [[1], [2]])
   }
 

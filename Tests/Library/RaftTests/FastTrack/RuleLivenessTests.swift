@@ -22,7 +22,7 @@ import Testing
     try script.deliver(.append, from: .a, to: .b)
     #expect(pending(script, .b) == [2], "the index is covered but not yet committed")
     let before = proposals(script, from: .b, to: .a).count
-    for _ in 0..<3 { script[.b].tick() }
+    for _ in 0..<10 { script[.b].tick() }
     try script.observe()
     #expect(proposals(script, from: .b, to: .a).count == before + 1)
     #expect(proposals(script, from: .b, to: .a).allSatisfy { $0.entries[0].index == 2 })

@@ -24,7 +24,7 @@ import Testing
 
   @Test("It stores a slot only if the others are no fast quorum", arguments: [2, 3, 4, 5, 7])
   func slot(count: Int) throws {
-    #expect(try storesSlot(elected(count)) == (count <= 3))
+    #expect(try storesSlot(elected(count) { $0.rules.yieldsUnderContention = false }) == (count <= 3))
   }
 
   @Test("It stores one without direct commits, and with the rules of 0.11") func exceptions() throws {

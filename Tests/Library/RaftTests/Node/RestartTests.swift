@@ -16,7 +16,8 @@ import Testing
     }
     storage.setHardState(HardState(term: 2, commit: storage.lastIndex()))
     if index > 0 { try storage.createSnapshot(at: index, confState: ConfState(voters: voters), data: []) }
-    return storage
+    // A storage that no node has run on counts as rebuilt.
+    return try RawNode(config: config(), storage: storage).storage
   }
 
   private func config(applied: LogIndex = 0) -> Config {
@@ -114,6 +115,7 @@ import Testing
 private struct UserStorage: Storage {
   let memory: MemoryStorage
 
+  func store(_ note: StorageNote) throws(StorageError) { throw .unavailable }
   func initialState() -> InitialState { memory.initialState() }
   func firstIndex() -> LogIndex { memory.firstIndex() }
   func lastIndex() -> LogIndex { memory.lastIndex() }

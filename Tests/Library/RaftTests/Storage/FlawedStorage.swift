@@ -60,6 +60,7 @@ struct FlawedStorage: DurableStorage {
     return found
   }
 
+  func store(_ note: StorageNote) throws(StorageError) { throw .unavailable }
   func initialState() throws(StorageError) -> InitialState { memory.initialState() }
 
   func entries(from first: LogIndex, to end: LogIndex, sizeInBytesMax: UInt64) throws(StorageError) -> [Entry] {

@@ -26,6 +26,7 @@ enum NotEncoded {
     "RaftLog.storage": "a box; the storage in it is compared by itself", "Unstable.termBefore": "follows from what is stored",
     "SelfApprovedSlots.keepsFormer": setting, "SelfApprovedSlots.writeCountLast": room,
     "MemoryStorage.compactsBeyondCommit": setting,
+    "MemoryStorage.hasServedNode": "true for every disk that has an entry",
     "FastLeadership.wasOpen": record,
     "FastProposer.node": "the node's own name",
     "FastProposer.firstIndex": "follows from what is in flight", "FastProposer.lastIndex": "follows from what is in flight",
@@ -41,6 +42,8 @@ enum NotEncoded {
     "InFlightMessage.Fields.copyOf": record, "InFlightMessage.Fields.count": record,
     "Network.latency.randomness": setting, "Network.latency.baseMicroseconds": setting, "Network.latency.jitterMicroseconds": setting,
     "Network.latency.matrix": setting, "Network.dropsWhenDown": setting,
+    "Network.bytesPerSecond": setting, "Network.busyUntil": measured, "SimulatedNode.writeDueTimes": measured,
+    "SimulatedNode.blockedReady": measured,
     "Cluster.settings": setting, "Cluster.randomness": setting, "Cluster.traceLogger": listener, "Cluster.recorder": listener,
     "Cluster.eventCount": record, "Cluster.commits": record, "Cluster.values": record, "Cluster.requests": record,
     "Cluster.readAnswers": record, "Cluster.lastReadRound": record, "Cluster.violations": record, "Cluster.unpromised": record,
@@ -58,7 +61,7 @@ enum NotEncoded {
     "Network.sentCount": anyOrder, "Network.carried": anyOrder, "Network.lastDue": anyOrder, "Network.latency.own": anyOrder,
     "Cluster.time": still, "Cluster.nextTickAt": still, "ReadRequest.ticksWaited": still, "FastProposer.Pending.ticks": still,
     "FastProposer.Pending.age": still, "PossibleEntries.Tally.age": still, "MoveLeadership.Waiting.ticksLeft": still,
-    "Replica.randomizedElectionTimeout": still, "Replica.draws": still,
+    "FastProposer.resendTimer": still, "Replica.randomizedElectionTimeout": still, "Replica.draws": still,
     "SimulatedNode.startCount": count, "MessageAttachments.slotSequence": count,
     "Replica.nextProposalNumber": count, "OpenReads.nextNumber": count, "ReadRequest.retryCount": count, "OpenReads.ticks": still,
     "UnplacedForwards.Forward.ticks": still, "UnplacedForwards.Forward.ticksLeft": still,
@@ -68,6 +71,7 @@ enum NotEncoded {
   private static let setting = "a setting that never changes at run time"
   private static let listener = "an observer that does not affect the node"
   private static let record = "history for the UI and the checkers; no node reads it"
+  private static let measured = "only measurements use it, and those are neither stored nor searched"
   private static let room = "a capacity hint"
   private static let taken = "drained by the next Ready, before the event ends"
   private static let anyOrder = "any message may arrive next"

@@ -39,6 +39,7 @@ enum NotInNodeFingerprint {
     "raft.replica.nextProposalNumber": clients, "raft.replica.appendedForwards": clients, "raft.replica.unplacedForwards": clients,
     "raft.replica.termAtStart": clients, "raft.replica.reads": "a copy of the node serves each read",
     "raft.replica.direct": clients, "raft.replica.proposer.isMoveOffered": clients,
+    "raft.replica.proposer.resendTimer": clients,
     "raft.replica.proposer.wasMoveOffered": "in a search, every leader offers moves",
     "raft.replica.proposer.sequence": "set by the search before each step that may need a name",
   ]

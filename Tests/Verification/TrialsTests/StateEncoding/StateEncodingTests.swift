@@ -59,7 +59,7 @@ struct StateEncodingTests {
 
   /// The states of a leader that has moved one loser and cannot move another yet, and of their proposer.
   private static func moveStates() throws -> [Any] {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 recommended", rules: .current))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=3 recommended yields off", rules: .current))
     let lines = ["campaign 1", "settle", "propose 1 x", "propose 2 y", "deliver 2>1", "transfer 3", "propose 2 z", "deliver all 2>1"]
     for line in lines { try run.perform(line: line) }
     return [try #require(run.cluster.running(1)?.replica.leadership), try #require(run.cluster.running(2)?.replica.proposer)]
@@ -106,9 +106,9 @@ struct StateEncodingTests {
     return try #require(node.replica.leadership)
   }
 
-  /// S2 resends a forward, S3's snapshot is under way, every node has rejected a change, and S4 has a habit.
+  /// S2 resends a forward as in 0.13, S3's snapshot is under way, every node has rejected a change, and S4 has a habit.
   private static func clusterWithBooks() throws -> Cluster {
-    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 recommended vetoes", rules: .current))
+    var run = Run(settings: try ScenarioSettings.parse("cluster nodes=5 recommended vetoes rules=0.13", rules: .current))
     let lines =
       "configure 4 reuses-contexts=on; crash 4; restart 4; campaign 1; settle; crash 3; propose 1 a; settle; compact 1; add 6; wait 50ms; "
       + "restart 3; play until messages 1 MsgSnap; fast off; propose 2 b; tick 2"

@@ -12,6 +12,7 @@ extension Transition {
     case .behind(let taken, let last): was(id) { $0.proposer.taken == taken && $0.log.lastIndex == last && last < taken }
     case .missedHeartbeats(let ticks): was(id) { $0.electionElapsed == ticks && ticks > 2 * $0.config.heartbeatTicks }
     case .noMoveOffer: was(id) { $0.config.rules.movesLosers && !$0.proposer.isMoveOffered }
+    case .steppedAside(.fewVoters): was(id) { $0.tracker.config.voters.incoming.voters.count <= 3 && $0.config.rules.commitsDirectly }
     case .steppedAside(let cause): was(id) { $0.proposer.contention.steppingAsideCause == cause && !$0.proposer.contention.isQuiet }
     case .ownProposal(let index): after.running(id)?.fastStatus.pending.contains { $0.index == index } == true
     case .selfApproved(let index, let content): ever(id) { $0.slots.entry(at: index)?.content == content }

@@ -5,7 +5,7 @@ extension Replica {
   mutating func awaitMove(_ position: Int) {
     proposer[moveAt: position].hasLostIndex = true
     // The leader may never have received it.
-    proposer.retransmitOnNextTick(position, retransmitTicks: config.rules.fastRetransmitTicks)
+    proposer.resendSoon(position, retransmitTicks: config.rules.fastRetransmitTicks)
   }
 
   /// Settles the proposals that lost their indexes, and that the leader may have appended at later ones (*moved*). Each succeeds if its

@@ -12,7 +12,7 @@ public enum ChoiceReason: Hashable, Sendable {
   case missedHeartbeats(ticks: Int)
   /// Without the leader's offer to move the loser, a collision would take longer than classic Raft (rule E10.3).
   case noMoveOffer
-  /// The node's last fast proposal did not answer its client sooner than a forwarded one would have (rule E12).
+  /// A fast proposal would not answer the client sooner than a forwarded one (rule E12).
   case steppedAside(SteppingAsideCause)
 
   // MARK: Skipping indexes (rule L6)
@@ -42,10 +42,12 @@ public enum ChoiceReason: Hashable, Sendable {
   case outlastsCompaction(index: LogIndex)
 }
 
-/// Why a fast proposal did not answer its client sooner than a forwarded one would have (rule E12).
+/// Why a fast proposal would not answer its client sooner than a forwarded one (rule E12).
 public enum SteppingAsideCause: UInt8, Hashable, Sendable {
-  /// A majority's acknowledgements committed it before a fast quorum's votes did.
+  /// A majority's acknowledgements committed the node's last one before a fast quorum's votes did.
   case acknowledgementsFirst
-  /// The leader's append arrived before the node had written its own self-approved entry.
+  /// The leader's append arrived before the node had written its own self-approved entry. Only a run of release 0.13 has this.
   case slowDisk
+  /// There are at most three voters, so the leader's acknowledgement commits a forwarded proposal as soon as votes could.
+  case fewVoters
 }

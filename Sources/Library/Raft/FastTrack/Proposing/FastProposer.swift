@@ -16,6 +16,8 @@ package struct FastProposer: Hashable, Sendable {
     /// was made.
     var foreignEntryCountBefore: UInt64 = 0
     package internal(set) var move = PendingMove()
+    /// Whether the term has changed since the proposal was made.
+    var hasOutlivedLeader: Bool = false
     /// Whether the outcome is known and the proposal is awaiting removal.
     var isResolved = false
 
@@ -56,6 +58,9 @@ package struct FastProposer: Hashable, Sendable {
   /// The index up to which the committed log has been searched for this node's moved entries.
   var searched: LogIndex = 0
 
+  /// Nil in a replay of a release that resent every proposal on a timer of its own.
+  var resendTimer: ResendTimer?
+
   /// Detects concurrent proposals from other nodes.
   package var contention = ContentionDetector()
 
@@ -74,15 +79,22 @@ package struct FastProposer: Hashable, Sendable {
     return ContentID(node: node, incarnation: incarnation, sequence: sequence)
   }
 
-  /// Advances the retransmission and backoff timers by one tick.
+  /// Advances the backoffs and the timer for resending by one tick.
   ///
-  /// - Returns: The IDs of the proposals that are due for retransmission or for a retry at a new index.
-  mutating func tick(retransmitTicks: Int) -> [ContentID] {
+  /// - Parameter resendsAll: Whether every proposal is resent after the shortest timeout, as in a replay or a mutant.
+  /// - Returns: The IDs of the proposals that are due to be resent, or to be retried at a new index.
+  mutating func tick(resendTimeouts: ClosedRange<Int>, resendsAll: Bool) -> [ContentID] {
     var due: [ContentID] = []
     for position in inFlight.indices {
       if inFlight[position].lostAt == nil {
         inFlight[position].ticks += 1
-        guard inFlight[position].ticks >= retransmitTicks else { continue }
+        let isResent: Bool =
+          if resendsAll {
+            inFlight[position].ticks >= resendTimeouts.lowerBound
+          } else {
+            isOldestWaiting(position) && resendTimer?.tick(timeouts: resendTimeouts) == true
+          }
+        guard isResent else { continue }
         inFlight[position].ticks = 0
       } else {
         inFlight[position].ticks = max(inFlight[position].ticks - 1, 0)
@@ -92,13 +104,32 @@ package struct FastProposer: Hashable, Sendable {
     }
     return due
   }
+
+  /// Whether every earlier proposal in flight is backing off, so that the timer for resending is this one's.
+  private func isOldestWaiting(_ position: Int) -> Bool { (0..<position).allSatisfy { inFlight[$0].lostAt != nil } }
+
+  private mutating func noteAnswer(to position: Int) {
+    guard isOldestWaiting(position), inFlight[position].lostAt == nil else { return }
+    let waitedTicks: Int = inFlight[position].ticks
+    resendTimer?.noteAnswer(after: waitedTicks)
+  }
+
+  /// Notes that the proposals in flight were made to an earlier leader.
+  mutating func noteNewTerm() {
+    resendTimer?.noteNewTerm()
+    for position in inFlight.indices { inFlight[position].hasOutlivedLeader = true }
+  }
 }
 
 extension FastProposer {
   /// Starts tracking a proposal that targets `entry.index`. `moveTerm` is the term whose leader may append it at a later index if it loses
   /// this one, or 0.
   package mutating func add(_ entry: Entry, moveTerm: Term = 0) {
-    if !inFlight.isEmpty && entry.index <= inFlight[inFlight.count - 1].entry.index { isInOrder = false }
+    if inFlight.isEmpty {
+      resendTimer?.suspectsLoss = false
+    } else if entry.index <= inFlight[inFlight.count - 1].entry.index {
+      isInOrder = false
+    }
     inFlight.append(Pending(entry: entry))
     inFlight[inFlight.count - 1].move.term = moveTerm
     inFlight[inFlight.count - 1].foreignEntryCountBefore = contention.foreignEntryCount
@@ -119,15 +150,20 @@ extension FastProposer {
 
   /// Delays the retry of a proposal by `ticks` ticks, after the proposal has lost its index to another value.
   mutating func backOff(_ position: Int, ticks: Int) {
+    noteAnswer(to: position)
     inFlight[position].lostAt = inFlight[position].entry.index
     inFlight[position].ticks = ticks
     inFlight[position].entry.index = 0
     isInOrder = false
   }
 
-  /// Makes a proposal due for retransmission on the next tick.
-  mutating func retransmitOnNextTick(_ position: Int, retransmitTicks: Int) {
-    inFlight[position].ticks = min(retransmitTicks, tickCountMax) - 1
+  /// Resends a proposal at the next tick, if the timer is its own.
+  mutating func resendSoon(_ position: Int, retransmitTicks: Int) {
+    if resendTimer == nil {
+      inFlight[position].ticks = min(retransmitTicks, tickCountMax) - 1
+    } else if isOldestWaiting(position) {
+      resendTimer?.suspectsLoss = true
+    }
   }
 
   /// Injects the bug `refusalMovesProposal` for tests: a proposal gives up its index although nothing has committed there.
@@ -138,7 +174,9 @@ extension FastProposer {
 
   /// Marks a proposal as resolved. The next ``removeResolved()`` removes it.
   mutating func markResolved(_ position: Int) {
-    if !inFlight[position].isResolved { resolvedCount += 1 }
+    if inFlight[position].isResolved { return }
+    noteAnswer(to: position)
+    resolvedCount += 1
     inFlight[position].isResolved = true
   }
 

@@ -7,7 +7,7 @@ extension Replica {
   /// - Returns: The receipt of the first entry. If the receipt has an index or a content ID, the remaining entries have the indexes or
   ///   content IDs that follow it, in order.
   mutating func propose(_ entries: consuming [Entry]) throws(RaftError) -> ProposalReceipt {
-    if let haltReason { throw .halted(haltReason) }
+    if let haltReason { throw refusal(afterHalt: haltReason) }
     if policies.proposesFast && role != .leader {
       if let reason = reasonToStepAside {
         record(.reasoned(reason))

@@ -73,7 +73,7 @@ extension Replica {
       resolve(position, winner: takesCompactionForLoss ? ContentID.none : rejection.occupant)
     } else if rejection.occupant != proposer.inFlight[position].entry.content {
       // The other value is not known to be committed yet. A node that lags learns that only from the rejection of a resent proposal.
-      proposer.retransmitOnNextTick(position, retransmitTicks: config.rules.fastRetransmitTicks)
+      proposer.resendSoon(position, retransmitTicks: config.rules.fastRetransmitTicks)
     }
   }
 

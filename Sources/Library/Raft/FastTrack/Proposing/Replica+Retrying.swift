@@ -1,13 +1,17 @@
 /// A proposer resends its proposal until it learns which value is committed at that index. Only then may it try another index, or the
 /// proposal could commit twice (rule L1).
 extension Replica {
-  /// Retransmits proposals that may have been lost, and retries those whose backoff has expired (rule L1).
+  /// Resends the oldest proposal if it may have been lost, and retries those whose backoff has expired (rule L1).
   mutating func tickProposals() {
     if config.rules.boundsProposals { tickLifetimes() }
     guard !proposer.inFlight.isEmpty, !broken.contains(.proposalsSentOnce) else { return }
+    let timeoutMin: Int = config.rules.fastRetransmitTicks
+    // With a longer timeout, the voters' slots would go stale between two resends (rule E5).
+    let timeouts: ClosedRange<Int> = timeoutMin...max(timeoutMin, config.electionTicks)
+    let resendsAll: Bool = config.rules.legacy.resendsWholeBacklog || broken.contains(.wholeBacklogResent)
     // Look up each proposal by its content ID, because on the leader, sending one proposal can commit others and remove them from
     // `inFlight`.
-    for due in proposer.tick(retransmitTicks: config.rules.fastRetransmitTicks) {
+    for due in proposer.tick(resendTimeouts: timeouts, resendsAll: resendsAll) {
       guard let position = proposer.inFlight.firstIndex(where: { $0.entry.content == due }) else { continue }
       if let lostAt = proposer.inFlight[position].lostAt { retryAtNewIndex(position, lostAt: lostAt) } else { resend(position) }
     }

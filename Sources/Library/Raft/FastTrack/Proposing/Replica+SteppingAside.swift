@@ -1,9 +1,19 @@
-/// Rule E12: a fast proposal costs its voters a second sync, which pays only while votes are what answers the client. A proposer that sees
-/// otherwise *steps aside*: it goes through the leader, as after a lost collision, and tries again later, less and less often.
+/// Rule E12: a fast proposal costs its voters a second sync, which pays only while votes are what answers the client. Otherwise a proposer
+/// *steps aside*, and goes through the leader.
+///
+/// With two or three voters it always does, because the leader's acknowledgement suffices, and a forward gets that as soon. With more, it
+/// steps aside as after a lost collision, and tries again later, less and less often.
 extension Replica {
+  /// Why this follower's proposals go through the leader, if it has stepped aside.
+  package var steppingAsideCause: SteppingAsideCause? {
+    guard policies.stepsAside else { return nil }
+    let hasFewVoters: Bool = asksForDirectCommits && !writesOnce && !config.rules.legacy.stepsAsideWithoutProof
+    return hasFewVoters ? .fewVoters : proposer.contention.steppingAsideCause
+  }
+
   /// Why the next proposal goes through the leader, if that is because the node has stepped aside.
   var reasonToStepAside: ChoiceReason? {
-    guard let cause: SteppingAsideCause = proposer.contention.steppingAsideCause else { return nil }
+    guard let cause: SteppingAsideCause = steppingAsideCause else { return nil }
     let mayUseFastTrack: Bool = !proposer.isSuspended && leader != noNode
     return mayUseFastTrack ? .steppedAside(cause) : nil
   }
@@ -12,22 +22,16 @@ extension Replica {
   mutating func noteWin(of position: Int) {
     let index: LogIndex = proposer.inFlight[position].entry.index
     let foreignCountBefore: UInt64 = proposer.inFlight[position].foreignEntryCountBefore
-    // With fewer voters, the leader's acknowledgement always suffices, and only the proposer's own disk can make the fast track cost time.
     if policies.stepsAside && writesOnce {
       let isCommittedByVotes: Bool = directCommit.index >= index && directCommit.acknowledged < index
+      // A commit under a new leader, or one that the node has only heard of, says nothing about which would have come first.
+      let wereVotesBeaten: Bool = directCommit.acknowledged >= index && !proposer.inFlight[position].hasOutlivedLeader
+      let hasGainedNothing: Bool = config.rules.legacy.stepsAsideWithoutProof ? !isCommittedByVotes : wereVotesBeaten
       // A rival may have split the votes, which says nothing about the distances.
       let hadRival: Bool = proposer.contention.foreignEntryCount != foreignCountBefore
-      if !isCommittedByVotes && !hadRival { return proposer.contention.stepAside(.acknowledgementsFirst) }
+      if hasGainedNothing && !hadRival { return proposer.contention.stepAside(.acknowledgementsFirst) }
       if isCommittedByVotes { proposer.contention.hasJustGained = true }
     }
     proposer.contention.win(since: foreignCountBefore)
-  }
-
-  /// Steps aside if the leader's append brings a proposal of this node's whose slot is not on disk yet. The write of the append, which the
-  /// client waits for, must then wait for that of the slot.
-  mutating func stepAsideIfDiskLags(behind appended: [Entry]) {
-    guard slots.hasUnstableWrites, asksForDirectCommits, !writesOnce else { return }
-    let bringsOwnSlot: Bool = appended.contains { $0.content.node == id && slots.isFilled(at: $0.index) }
-    if bringsOwnSlot { proposer.contention.stepAside(.slowDisk) }
   }
 }

@@ -419,11 +419,13 @@ package enum BrokenRule: String, CaseIterable, Hashable, Sendable {
   /// Breaks E6.5: a proposer counts both its own vote and its own acknowledgement toward a fast quorum.
   case proposerCountedTwice
 
-  // MARK: Resending a forwarded proposal
+  // MARK: Resending
 
-  /// Breaks E13: a resent forward names no term, so a deposed leader passes it on.
+  /// Breaks L1: a proposer resends every waiting value on a fixed timer, whether it has proposed it fast or forwarded it.
+  case wholeBacklogResent
+  /// Breaks E13: a follower resends a forward without its term, so a deposed leader passes it on.
   case resentForwardHasNoTerm
-  /// Breaks E13: a restarted leader accepts a forward that was sent to its earlier run.
+  /// Breaks E13: followers resend forwards, and a restarted leader accepts one that was sent to its earlier run.
   case forwardOutlivesLeader
 
   // MARK: The application's habits

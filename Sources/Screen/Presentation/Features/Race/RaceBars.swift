@@ -1,5 +1,6 @@
 import Pictures
 import Races
+import Simulation
 import TerminalUI
 import TextFormats
 
@@ -57,7 +58,7 @@ extension ComparedMode {
   var role: StyleRole {
     switch self {
     case .classic: .leaderApproved
-    case .paper, .custom: .selfApproved
+    case .paper, .eager, .tuned, .acks, .direct, .custom: .selfApproved
     case .directOnly: .text
     case .recommended: .committedFast
     }

@@ -49,6 +49,7 @@ extension ChoiceReason {
     case .missedHeartbeats(let ticks): Statement("missedHeartbeats", ["node": node, "ticks": .count(ticks)])
     case .noMoveOffer: Statement("forwardsWithoutMoveOffer", ["node": node])
     case .steppedAside(.acknowledgementsFirst): Statement("steppedAsideForAcknowledgements", ["node": node])
+    case .steppedAside(.fewVoters): Statement("steppedAsideForFewVoters", ["node": node])
     case .steppedAside(.slowDisk): Statement("steppedAsideForDisk", ["node": node])
     case .ownProposal(let index): Statement("skipsOwnProposal", ["node": node, "index": .number(index)])
     case .selfApproved(let index, _): Statement("skipsSelfApproved", ["node": node, "index": .number(index)])

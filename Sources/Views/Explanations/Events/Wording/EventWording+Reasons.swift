@@ -20,6 +20,7 @@ extension EventWording {
     case .steppedAside(.acknowledgementsFirst):
       "\(avoids) it has stepped aside: a majority's acknowledgements committed its last fast proposal before a fast quorum had voted. "
         + "It will try again later"
+    case .steppedAside(.fewVoters): "\(avoids) there are at most three voters, so the leader's acknowledgement comes as soon as votes could"
     case .steppedAside(.slowDisk):
       "\(avoids) it has stepped aside: the leader's append of its last fast proposal arrived before its own disk had written that "
         + "proposal. It will try again later"

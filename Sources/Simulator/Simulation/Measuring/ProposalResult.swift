@@ -1,5 +1,4 @@
 import Raft
-import Simulation
 
 /// The result of a proposal in one cluster.
 package struct ProposalResult: Hashable, Sendable {
@@ -25,6 +24,8 @@ package struct ProposalResult: Hashable, Sendable {
   package var microseconds: UInt64?
   /// The time until the proposer learned of the commit, in microseconds.
   package var microsecondsAtProposer: UInt64?
+  /// The time until the proposer applied the value, in microseconds. That also waits for its own disk.
+  package var microsecondsUntilApplied: UInt64?
   /// The time until every live node learned of the commit, in microseconds.
   package var microsecondsEverywhere: UInt64?
   /// The reasons why the proposal did not commit directly on the fast track. Empty in a classic cluster.

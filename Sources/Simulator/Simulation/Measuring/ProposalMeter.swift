@@ -1,30 +1,29 @@
 import Raft
 import RaftCoding
-import Simulation
 
-/// Measures what `compare` and the race's charts report: traffic, and the time until the leader, the proposer and every node know of a
-/// commit. Their clusters need no records of requests, which are slow. A race takes its outcomes from those records instead.
-struct ProposalMeter: Sendable {
+/// Measures what `compare`, the race's charts and the timed trials report: traffic, and the time until the leader, the proposer and every
+/// node know of a commit. Their clusters need no records of requests, which are slow. A race takes its outcomes from those records instead.
+package struct ProposalMeter: Sendable {
   /// A proposal and its result so far.
-  struct Proposal: Hashable, Sendable {
-    let request: RequestID
-    let tag: String
-    let proposedAt: UInt64
-    /// The time of the client's latest attempt.
-    var askedAt: UInt64
-    var result: ProposalResult
+  package struct Proposal: Hashable, Sendable {
+    package let request: RequestID
+    package let tag: String
+    package let proposedAt: UInt64
+    package fileprivate(set) var result: ProposalResult
   }
 
   /// The proposals, oldest first.
-  var proposals: [Proposal] = []
+  package private(set) var proposals: [Proposal] = []
   /// The records of the requests at the end, if the cluster kept any.
-  var requests: [RequestRecord] = []
+  package var requests: [RequestRecord] = []
   /// The number of messages sent, excluding heartbeats.
-  private(set) var messageCount = 0
+  package private(set) var messageCount = 0
   /// The total size of the messages sent, excluding heartbeats.
-  private(set) var byteCount = 0
+  package private(set) var byteCount = 0
   /// The number of values that a busy leader has proposed since the traffic counts were reset. They are not among ``proposals``.
-  var loadCount: Int = 0
+  package internal(set) var loadCount: Int = 0
+  /// The number of proposals that their own nodes have applied.
+  package private(set) var appliedCount: Int = 0
   private var notedCommits = 0
   /// The positions of the committed proposals whose results can still change.
   private var spreading: [Int] = []
@@ -36,8 +35,7 @@ struct ProposalMeter: Sendable {
     guard cluster.requests.count > proposals.count else { return }
     for request in cluster.requests.dropFirst(proposals.count) {
       let result = ProposalResult(proposedByEvent: cluster.eventCount)
-      proposals.append(
-        Proposal(request: request.id, tag: request.value.tag, proposedAt: cluster.time, askedAt: cluster.time, result: result))
+      proposals.append(Proposal(request: request.id, tag: request.value.tag, proposedAt: cluster.time, result: result))
     }
   }
 
@@ -94,7 +92,7 @@ struct ProposalMeter: Sendable {
     let knownToLeader = cluster.leader.map(cluster.observedCommit) ?? 0
     for position in spreading {
       var result = proposals[position].result
-      guard let index = result.index, result.delaysEverywhere == nil || !result.isAnswered else { continue }
+      guard let index = result.index, result.delaysEverywhere == nil || result.microsecondsUntilApplied == nil else { continue }
       let proposer = proposals[position].request.client
       let elapsed = cluster.time - proposals[position].proposedAt
       if result.microseconds == nil && knownToLeader >= index {
@@ -106,13 +104,17 @@ struct ProposalMeter: Sendable {
         result.microsecondsAtProposer = elapsed
         result.delaysAtProposer = cluster.commits.delays(of: index, at: [proposer])
       }
+      if result.microsecondsUntilApplied == nil, cluster.appliedIndex(at: proposer) >= index {
+        result.microsecondsUntilApplied = elapsed
+        appliedCount += 1
+      }
       if known >= index && result.microsecondsEverywhere == nil { result.microsecondsEverywhere = elapsed }
       result.delaysEverywhere = result.delaysEverywhere ?? cluster.commits.delays(of: index, at: liveNodes)
       proposals[position].result = result
     }
     spreading = spreading.filter { position in
       let result = proposals[position].result
-      return !result.isAnswered || result.microseconds == nil || known < result.index ?? 0
+      return result.microsecondsUntilApplied == nil || result.microseconds == nil || known < result.index ?? 0
     }
   }
 }

@@ -1,9 +1,8 @@
 import Raft
-import Simulation
 
 /// Chooses the messages that a lossy network drops. Each choice depends only on the link and on how many messages it has carried, so two
 /// clusters with the same seed see similar losses even though they send different messages.
-struct MessageLosses: Sendable {
+package struct MessageLosses: Sendable {
   private let permille: UInt64
   private var lost: Set<MessageNumber> = []
   private var carried = LinkTable<UInt64>(repeating: 0)
