@@ -41,6 +41,23 @@ import Testing
     }
   }
 
+  @Test("Steady writes do not keep the node from finding damage in the log's beginning") func steadyWrites() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      try await servers.start(1)
+      try await servers.leader(of: 1...1)
+      let writer = Task {
+        while true {
+          try await servers.retryUntilOK(1, "keys/key", put: "value")
+          try await Task.sleep(for: .milliseconds(10))
+        }
+      }
+      defer { writer.cancel() }
+      try await Task.sleep(for: .seconds(1))
+      try inflict(.logOverwritten, on: servers.data(of: 1))
+      try await eventually("the report") { servers.log(of: 1).contains("damaged") }
+    }
+  }
+
   @Test("No room for the leader's snapshot is a problem") func noRoom() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--log-bytes", "1024", "--record", "nothing"])

@@ -3,22 +3,25 @@
 struct LogScrubber {
   private static let stepByteCount: Int = 256 << 10
 
-  /// Where the next record begins, or 0 at the start of a pass.
+  /// Where the next record begins.
   private var offset: Int = 0
+  /// Where the log ended when this pass began. A pass that followed a growing log would never come back to its beginning.
+  private var passEnd: Int = 0
   /// How far the earlier steps have exceeded their share, because a record was longer than a step.
   private var excessByteCount: Int = 0
 
-  /// Checks the next records, up to `end`. Returns false if one is damaged.
+  /// Checks the next records of a log that ends at `end`. Returns false if one is damaged.
   mutating func step(through file: LogFile, upTo end: Int, firstLine: [UInt8]) throws(SystemError) -> Bool {
     if excessByteCount > 0 {
       excessByteCount -= Self.stepByteCount
       return true
     }
-    if offset == 0 || offset >= end {
+    if offset >= passEnd {
       guard try file.read(at: 0, count: firstLine.count) == firstLine else { return false }
       offset = firstLine.count
+      passEnd = end
     }
-    let restCount: Int = end - offset
+    let restCount: Int = passEnd - offset
     if restCount < LogFormat.headerByteCount { return restCount == 0 }
     let firstCount: Int = try LogFormat.byteCount(ofRecordWithHeader: file.read(at: offset, count: LogFormat.headerByteCount))
     let bytes: [UInt8] = try file.read(at: offset, count: min(max(firstCount, Self.stepByteCount), restCount))
