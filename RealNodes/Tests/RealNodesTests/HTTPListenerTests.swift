@@ -45,6 +45,20 @@ import Testing
     }
   }
 
+  @Test(
+    "answers an allowed request, and a refused one that is pipelined behind it",
+    arguments: [
+      ("GET /b HTTP/1.1\r\nHost: page.test\r\n\r\n", 403), ("PUT /b HTTP/1.1\r\nContent-Length: 11\r\n\r\n01234567890", 413),
+      ("GET /b HTTP/1.1\r\nExpect: much\r\n\r\n", 417), ("nonsense\r\n\r\n", 400),
+    ], [false, true])
+  func pipelinedRefusal(refused: (request: String, status: Int), closesOutput: Bool) async throws {
+    let configure: Configure = { $0.bodyByteCountMax = 10 }
+    try await withListener(configure) { port in
+      let replies = await exchange("PUT /a HTTP/1.1\r\n\r\n\(refused.request)", port: port, closesOutput: closesOutput)
+      #expect(replies?.contains("/a 0\nHTTP/1.1 \(refused.status)") == true, "\(replies ?? "")")
+    }
+  }
+
   @Test("sends 100 Continue before the body") func expectation() async throws {
     try await withListener { port in
       let replies = await onThread { () -> [String] in

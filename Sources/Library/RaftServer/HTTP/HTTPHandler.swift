@@ -271,9 +271,11 @@
 
     private func sendEnd() -> EventLoopFuture<Void>? {
       guard let context else { return nil }
-      let written: EventLoopFuture<Void> = context.writeAndFlush(wrapOutboundOut(.end(nil)))
-      lastWrite = written
-      return written
+      // Writing the end may deliver pipelined input, which may close the connection after the last write. So store this write first.
+      let written: EventLoopPromise<Void> = context.eventLoop.makePromise()
+      lastWrite = written.futureResult
+      context.writeAndFlush(wrapOutboundOut(.end(nil)), promise: written)
+      return written.futureResult
     }
 
     private func closeAfterWrites() {
