@@ -61,6 +61,7 @@ import RaftServer
   var withSelfApproved: Bool = false
   @Flag(help: "With --backup: leave out self-approved entries. If there are any, you must pass this or --with-self-approved.")
   var withoutSelfApproved: Bool = false
+  @Option(help: "Print the keys and values in this backup, as GET /keys does, and exit.") var printBackup: String?
   @Option(help: "With --id and --members: restore this backup into an empty directory to seed a new cluster, and exit.") var restore:
     String?
   @Flag(help: "Accept fault injection commands on loopback, at the node's port plus 300. They require the token in --token-file.")
@@ -72,8 +73,9 @@ import RaftServer
   var data: String { givenData ?? "fastraft-data" }
 
   func validate() throws {
-    if [nodes != nil, id != nil, observe != nil].count(where: \.self) != 1 {
-      throw ValidationError("expected --nodes N for a cluster on this machine, --id N for one node, or --observe HOST:PORT")
+    if [nodes != nil, id != nil, observe != nil, printBackup != nil].count(where: \.self) != 1 {
+      throw ValidationError(
+        "expected --nodes N for a cluster on this machine, --id N for one node, --observe HOST:PORT, or --print-backup FILE")
     }
     if let nodes, !(1...9).contains(nodes) { throw ValidationError("expected --nodes from 1 to 9, found \(nodes)") }
     if backup != nil && (id == nil || restore != nil) {
@@ -126,7 +128,7 @@ import RaftServer
     }
     if initializes && id == nil { throw ValidationError("--init requires --id; --nodes prepares a new folder by itself") }
     if initializes && backup != nil { throw ValidationError("expected --init or --backup, not both") }
-    let startsNode: Bool = !initializes && backup == nil && restore == nil && observe == nil
+    let startsNode: Bool = !initializes && backup == nil && restore == nil && observe == nil && printBackup == nil
     if moved && !startsNode { throw ValidationError("--moved applies only to the start of an existing node") }
   }
 
@@ -161,6 +163,7 @@ import RaftServer
   private func runChosenTask() async throws {
     if endWithInput && id == nil { ParentInput.follow() }
     if let observe { return try await ObserverRelay(address: observe, security: security()).run() }
+    if let printBackup { return try OfflineBackup.printKeys(in: printBackup) }
     if let nodes { return try await runCluster(LocalCluster(nodeCount: nodes, port: port ?? 7000, directory: data)) }
     guard let id else { return }
     let directory: DataDirectory = DataDirectory(path: data, node: id)

@@ -3,7 +3,7 @@ import Raft
 import RaftServer
 import RaftStorage
 
-/// `--backup` and `--restore`, which work on the directory of a stopped node.
+/// `--backup` and `--restore`, which work on the directory of a stopped node, and `--print-backup`.
 struct OfflineBackup {
   let directory: DataDirectory
 
@@ -17,7 +17,7 @@ struct OfflineBackup {
       throw NodeError("\(directory.path): contains no Raft log to back up", status: .badOption)
     }
     if log.truncatedByteCount > 0 { print("ignored \(log.truncatedByteCount) bytes of an incomplete last record") }
-    try report(Backup.selfApprovedCommands(in: log), areIncluded: includingSelfApproved)
+    try report(Backup.selfApprovedCommands(in: log), after: log.lastIndex(), areIncluded: includingSelfApproved)
     let bytes: [UInt8]
     do {
       bytes = try Backup(salvaging: log, stateMachine: KeyValueMachine(), includingSelfApproved: includingSelfApproved == true).encoded
@@ -57,10 +57,14 @@ struct OfflineBackup {
   }
 
   /// Names the self-approved entries, and throws unless the operator has decided about them.
-  private func report(_ commands: [Backup.SelfApprovedCommand], areIncluded: Bool?) throws {
+  private func report(_ commands: [Backup.SelfApprovedCommand], after lastIndex: LogIndex, areIncluded: Bool?) throws {
     if commands.isEmpty { return }
     let count: String = commands.count == 1 ? "1 self-approved entry" : "\(commands.count) self-approved entries"
-    let list: String = commands.map { "\n  index \($0.index): \(summary(of: $0.bytes))" }.joined()
+    var list: String = ""
+    for (command, previous) in zip(commands, [lastIndex] + commands.map(\.index)) {
+      let gap: String = command.index > previous + 1 ? ", after a gap in which this node may have missed writes" : ""
+      list += "\n  index \(command.index): \(summary(of: command.bytes))\(gap)"
+    }
     if let areIncluded { return print("\(areIncluded ? "including" : "leaving out") \(count):\(list)") }
     throw NodeError(
       "\(directory.path) has \(count):\(list)\nSuch an entry is either an acknowledged write, or an abandoned one that would overwrite a "
@@ -88,7 +92,7 @@ struct OfflineBackup {
     try sync()
     for name in try stagedNames() { unlink("\(directory.restorePath)/\(name)") }
 
-    let backup: Backup = try read(path)
+    let backup: Backup = try Self.read(path)
     var log: WriteAheadLog = try WriteAheadLog(directory: directory.restorePath, node: directory.node)
     try backup.restore(into: &log, members: members)
     log.close()
@@ -115,7 +119,17 @@ struct OfflineBackup {
     if let log, log.lastIndex() > 0 || !log.metadata.isEmpty { throw refusal }
   }
 
-  private func read(_ path: String) throws -> Backup {
+  /// Writes a backup's keys and values to standard output. Restoring it into a node without TLS would show them to every local user.
+  static func printKeys(in path: String) throws {
+    let backup: Backup = try read(path)
+    let machine: KeyValueMachine
+    do { machine = try backup.stateMachine(as: KeyValueMachine.self) } catch { throw NodeError("\(path): \(error)", status: .badData) }
+    guard SystemFile.write(try machine.json.collect() + [UInt8(ascii: "\n")], to: STDOUT_FILENO) else {
+      throw NodeError.system("standard output")
+    }
+  }
+
+  private static func read(_ path: String) throws -> Backup {
     guard let bytes: [UInt8] = SystemFile.bytes(of: path, countMax: .max) else { throw NodeError.system(path) }
     do { return try Backup(decoding: bytes) } catch { throw NodeError("\(path): \(error)", status: .badData) }
   }

@@ -20,12 +20,14 @@ import Testing
     try await ServerProcesses.with { servers in
       var log = try WriteAheadLog(directory: servers.data(of: 1).path, node: 1)
       let entries = [entry("key=acknowledged", at: 1), entry("other=appended", at: 2)]
-      let slots = [entry("key=abandoned", at: 3), entry("-two%0Alines", at: 4), entry("key=after a gap", at: 6)]
+      let slots = [entry("key=abandoned", at: 3), entry("-two%0Alines", at: 4), entry("late=after a gap", at: 6)]
       let write = StorageWrite(hardState: HardState(term: 2, commit: 1), entries: entries, slotWrites: slots.map { .insert($0) })
       try log.write(write, mustSync: true)
       log.close()
       let command = ["--id", "1", "--data", servers.data(of: 1).path, "--backup"]
-      let list = "2 self-approved entries:\n  index 3: PUT \"key\"\n  index 4: DELETE \"two\\nlines\"\n"
+      let list =
+        "3 self-approved entries:\n  index 3: PUT \"key\"\n  index 4: DELETE \"two\\nlines\"\n"
+        + "  index 6: PUT \"late\", after a gap in which this node may have missed writes\n"
 
       let whole = servers.directory.appending(path: "whole")
       let question = try await servers.run(command + [whole.path])
@@ -38,11 +40,35 @@ import Testing
       let output = try await servers.run(command + [whole.path, "--with-self-approved"]).output
       #expect(output.contains("including \(list)") && output.contains("entries after index 1"))
       #expect(try value(of: "key", inBackup: whole) == "abandoned")
+      #expect(try value(of: "late", inBackup: whole) == "after a gap")
 
       let partial = servers.directory.appending(path: "partial")
       #expect(try await servers.run(command + [partial.path, "--without-self-approved"]).output.contains("leaving out \(list)"))
       #expect(try value(of: "key", inBackup: partial) == "acknowledged")
       #expect(try value(of: "other", inBackup: partial) == "appended")
+      #expect(try value(of: "late", inBackup: partial) == nil)
+    }
+  }
+
+  @Test("A backup's keys are printed as the cluster lists them, without a node") func printed() async throws {
+    try await ServerProcesses.with(founderCount: 1) { servers in
+      let backup = servers.directory.appending(path: "backup")
+      try await servers.start(1)
+      for key in ["b", "a%22%0A", "caf%C3%A9", "cafe%CC%81"] {
+        try await servers.retryUntilOK(1, "keys/\(key)", put: "the value\tof \(key)")
+      }
+      let listed = try await servers.request("GET", 1, "keys").body
+      let bytes = try await servers.request("GET", 1, "backup").body
+      await servers.kill(1)
+      try Data(bytes).write(to: backup)
+      let result = try await servers.run(["--print-backup", backup.path])
+      #expect(result.status == 0 && Array(result.output.utf8) == listed)
+
+      try Data(bytes.dropLast()).write(to: backup)
+      let damaged = try await servers.run(["--print-backup", backup.path])
+      #expect(damaged.status == 65 && damaged.output.contains("its checksum is wrong"))
+      #expect(try await servers.run(["--print-backup", backup.path + "-missing"]).status == 64)
+      #expect(try await servers.run(["--print-backup", backup.path, "--nodes", "3"]).status == 64)
     }
   }
 
@@ -73,7 +99,7 @@ import Testing
     }
   }
 
-  @Test("A backup syncs its file and then its directory", .enabled(if: Self.canTrace, "needs strace"))
+  @Test("A backup syncs its file and then its directory", .enabled(if: Shell.canTrace, "needs strace"))
   func synced() async throws {
     try await ServerProcesses.with { servers in
       var log = try WriteAheadLog(directory: servers.data(of: 1).path, node: 1)
@@ -86,6 +112,4 @@ import Testing
       #expect(synced == ["backup", servers.directory.lastPathComponent])
     }
   }
-
-  private static var canTrace: Bool { (try? Shell.runBlocking(["strace", "true"]))?.status == 0 }
 }

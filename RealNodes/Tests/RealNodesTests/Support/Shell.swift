@@ -9,6 +9,8 @@ enum Shell {
     }
   }
 
+  static var canTrace: Bool { (try? runBlocking(["strace", "true"]))?.status == 0 }
+
   /// Starts a program that appends its output and errors to the file at `log`.
   static func start(_ words: [String], log: URL) throws -> Subprogram {
     let output = open(log.path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)

@@ -65,7 +65,7 @@
       if storage.lastIndex() > latest.index {
         entries = try storage.entries(from: latest.index + 1, to: storage.lastIndex() + 1, sizeInBytesMax: .max)
       }
-      if includingSelfApproved { entries += try Self.slotsFollowingLog(in: storage) }
+      if includingSelfApproved { entries += try Self.slotsBeyondLog(in: storage) }
       // Track the membership with a temporary Raft node, because an upgrade of the state machine version takes effect only if the
       // membership has not changed since the upgrade was proposed.
       let start = Snapshot(confState: latest.confState, index: latest.index, term: latest.term)
@@ -86,24 +86,27 @@
       self.init(version: state.cluster.stateMachineVersion, snapshot: state.machine.snapshot)
     }
 
-    /// The self-approved commands that a backup can apply after the log, in order.
+    /// The self-approved commands that a backup can apply after the log, in order. Their indexes may have gaps.
     ///
     /// One node's storage cannot tell their outcome. Each may have been committed on the fast track and acknowledged. Or its client may have
     /// given up, and applying it may then overwrite a newer write.
     ///
     /// - Throws: any error from the storage.
     public static func selfApprovedCommands(in storage: some Storage) throws -> [SelfApprovedCommand] {
-      let commands: [Entry] = try slotsFollowingLog(in: storage).filter { $0.kind == .normal && $0.data.count >= RequestID.byteCount }
+      let commands: [Entry] = try slotsBeyondLog(in: storage).filter { $0.kind == .normal && $0.data.count >= RequestID.byteCount }
       return commands.map { SelfApprovedCommand(index: $0.index, bytes: Array($0.data[RequestID.byteCount...])) }
     }
 
-    /// The self-approved entries that follow the log without a gap.
-    private static func slotsFollowingLog(in storage: some Storage) throws -> [Entry] {
-      var slots: [Entry] = []
-      for slot in try storage.initialState().slots where slot.index == storage.lastIndex() + LogIndex(slots.count) + 1 {
-        slots.append(slot)
-      }
-      return slots
+    /// An entry behind a gap counts too. The other nodes may have committed the missing index, and then this entry with this node's vote.
+    private static func slotsBeyondLog(in storage: some Storage) throws -> [Entry] {
+      try storage.initialState().slots.filter { $0.index > storage.lastIndex() }
+    }
+
+    /// Restores the state machine that the backup holds, for example to print it.
+    ///
+    /// - Throws: any error from the state machine.
+    public func stateMachine<Machine: StateMachine>(as type: Machine.Type) throws -> Machine {
+      try Machine(readingSnapshot: ByteReader(snapshot))
     }
 
     /// The backup as bytes.
