@@ -129,8 +129,15 @@ struct NodeTimeline: Sendable {
 
   /// Whether the next recording starts exactly where the previous one ended.
   private var isContinued: Bool {
-    guard let header = files.first?.header, let former, let before = lastHeader else { return false }
-    return header.recorderStart == before.recorderStart && header.inputCount == former.inputCount
+    guard let header = files.first?.header, let former else { return false }
+    return isSameNode(in: header) && header.inputCount == former.inputCount
+  }
+
+  /// Whether `header` has the node of the previous recording, and not a restarted one.
+  private func isSameNode(in header: RecordingHeader) -> Bool {
+    // A server of release 0.13 kept the recorder's start time when it began again with an empty log after a conflict.
+    let hasStartedOver: Bool = header.node.storage.lastIndex() == 0 && former?.node.storage.lastIndex() ?? 0 > 0
+    return header.recorderStart == lastHeader?.recorderStart && !hasStartedOver
   }
 
   private static func words(forGapBefore name: String, isSameProcess: Bool, _ missing: UInt64?) -> String {
@@ -146,12 +153,12 @@ struct NodeTimeline: Sendable {
       beginning = .continues
       report.comparedCount += 1
       if let difference = former?.difference(from: header) { report.problems.append("\(file.name): \(difference)") }
-    } else if let before = lastHeader {
+    } else if lastHeader != nil {
       if header.time < report.times.upperBound {
         report.problems.append("\(file.name) overlaps the previous recording: two nodes have this id")
       }
-      let missing = header.recorderStart == before.recorderStart ? former.map { header.inputCount &- $0.inputCount } : nil
-      report.gaps.append(Self.words(forGapBefore: file.name, isSameProcess: header.recorderStart == before.recorderStart, missing))
+      let missing = isSameNode(in: header) ? former.map { header.inputCount &- $0.inputCount } : nil
+      report.gaps.append(Self.words(forGapBefore: file.name, isSameProcess: isSameNode(in: header), missing))
       beginning = .afterGap(missingInputs: missing)
     } else {
       beginning = .first

@@ -3,7 +3,8 @@ import Raft
 /// The mutable state of a ``FlightRecorder``. Encodes each input once and passes the record to the file and to every observer.
 struct RecordEncoder {
   private let options: RecorderOptions
-  private let start: UInt64
+  /// When the recording of the current node began. See ``RecordingHeader/recorderStart``.
+  private var start: UInt64
   private var file: RecordingFileWriter?
   /// Streams that have received the node's state and get every subsequent record.
   private var observers: [RecordingStream] = []
@@ -48,8 +49,8 @@ struct RecordEncoder {
   /// Sends a header with the node's state to the consumers that requested it.
   mutating func begin(with node: RawNode<MemoryStorage>) {
     flush()
-    // If the encoder didn't request this state, the node has restarted or been replaced, so end the existing observer streams.
-    if asked == nil { endObservers() }
+    // If the encoder didn't request this state, the node has restarted or been replaced.
+    if asked == nil { forgetNode() }
     let asked = asked ?? (forFile: true, forNewObservers: true)
     (self.asked, isFileDue, isReadyOutstanding) = (nil, false, false)
     if !isRecording { time = max(now, time) }
@@ -63,6 +64,14 @@ struct RecordEncoder {
       observers += newObservers
       newObservers = []
     }
+  }
+
+  /// Ends the observers' streams, and makes the next file look like that of a new process. It does not continue the earlier inputs.
+  private mutating func forgetNode() {
+    endObservers()
+    guard inputCount > 0 else { return }
+    start = max(now, start + 1)
+    inputCount = 0
   }
 
   /// Records an input.
