@@ -1,93 +1,13 @@
 import Foundation
 import Raft
+import RaftRecording
 import RaftStorage
 import Testing
 
 @testable import RaftServer
 
 @Suite("After a voter has lost state", .serialized, .hangLimit) struct LastCopyTests {
-  /// How the log of node 1, which has a write's last copy, differs from that of node 3.
-  enum Fork: CaseIterable {
-    /// Node 1 does not know that the write is committed.
-    case uncommitted
-    case committed
-    case committedInClassicRaft
-    /// Node 3 has compacted its log.
-    case snapshot
-    /// Node 1 has compacted its log beyond the end of the other, which has the later term. Neither may vote for the other.
-    case deadlock
-    /// Both logs have a leader in the same term.
-    case sameTerm
-    case sameTermAndCompacted
-  }
-
   private let files = FileManager.default
-
-  /// Writes until `node` has compacted away the entries that it has now, and `extra` more.
-  private func compact(at node: Int, extra: Int = 5, _ servers: ServerProcesses) async throws {
-    let missed = try #require(try await servers.status(of: node).appliedIndex)
-    try await eventually("a snapshot") {
-      try await servers.retryUntilOK(node, "keys/filler", put: String(repeating: "v", count: 2000))
-      let line = servers.log(of: node).split(separator: "\n").last { $0.contains("saved a snapshot") }
-      return line?.firstMatch(of: #/raft\.index=(\d+)/#).flatMap { Int($0.1) } ?? 0 > missed + extra
-    }
-  }
-
-  /// Stops all nodes, and takes an image of node 2.
-  private func foundAndTakeImage(_ servers: ServerProcesses) async throws {
-    try await servers.start(1...3)
-    try await servers.leader()
-    for node in 1...3 { await servers.kill(node) }
-    try files.copyItem(at: servers.data(of: 2), to: servers.data(of: 12))
-  }
-
-  private func putImageInPlace(_ servers: ServerProcesses) throws {
-    try files.moveItem(at: servers.data(of: 2), to: servers.data(of: 13))
-    try files.moveItem(at: servers.data(of: 12), to: servers.data(of: 2))
-  }
-
-  private func options(for fork: Fork) -> [String] {
-    let isCompacted = [.snapshot, .deadlock, .sameTermAndCompacted].contains(fork)
-    return [fork == .committedInClassicRaft ? "--classic" : "--allow-faults"] + (isCompacted ? ["--log-bytes", "4096"] : [])
-  }
-
-  /// Node 2 admits its loss for four election timeouts. Long ones let even a slow machine deliver the admission.
-  private func startImage(_ fork: Fork, _ servers: ServerProcesses) async throws {
-    await servers.use(options(for: fork) + ["--election-timeout", "5000"])
-    try await servers.start(2)
-    await servers.use(options(for: fork))
-  }
-
-  /// Nodes 1 and 2 acknowledge one write. Then node 2 starts from an earlier image, and acknowledges another with node 3.
-  private func lose(_ fork: Fork, _ servers: ServerProcesses) async throws {
-    await servers.use(options(for: fork))
-    try await foundAndTakeImage(servers)
-    try await servers.start(1...2)
-    try await servers.leader(of: 1...2)
-    if fork == .uncommitted {
-      try await servers.retryUntilOK(2, "leader/2", put: "")
-      try await servers.retryUntilOK(2, "keys/earlier", put: "value")
-      try await servers.inject("latency 2>1 200", at: 2)
-    }
-    try await servers.retryUntilOK(2, "keys/first", put: "in the first history")
-    if [.deadlock, .sameTermAndCompacted].contains(fork) { try await compact(at: 1, extra: 40, servers) }
-    if fork != .uncommitted { try await servers.retryUntilOK(1, "keys/first") }
-    await servers.kill(2)
-    let lostTerm = try await servers.status(of: 1).term
-    try await servers.stop(1)
-
-    try putImageInPlace(servers)
-    try await startImage(fork, servers)
-    try await servers.start(3)
-    try await servers.leader(of: 2...3)
-    try await eventually("a later term") {
-      if [.sameTerm, .sameTermAndCompacted].contains(fork) { return true }
-      for node in 2...3 { try await servers.retryUntilOK(node, "leader/\(node)", put: "") }
-      return try await servers.status(of: 3).term > lostTerm
-    }
-    try await servers.retryUntilOK(3, "keys/second", put: "in the second history")
-    if fork == .snapshot { try await compact(at: 3, servers) }
-  }
 
   private func copies(_ servers: ServerProcesses) async throws -> [(node: Int, copy: ServerProcesses.SetAside)] {
     try await (servers.status(of: 1).setAside ?? []).map { (1, $0) } + (servers.status(of: 3).setAside ?? []).map { (3, $0) }
@@ -108,10 +28,11 @@ import Testing
     for node in [1, 3] { try await servers.retryUntilOK(node, "health") }
   }
 
-  @Test("The others serve and keep every write, whenever the admission comes", arguments: sample(of: Fork.allCases), [false, true])
-  func lostWrite(fork: Fork, isAdmissionLate: Bool) async throws {
+  @Test(
+    "The others serve and keep every write, whenever the admission comes", arguments: sample(of: StagedLoss.Fork.allCases), [false, true])
+  func lostWrite(fork: StagedLoss.Fork, isAdmissionLate: Bool) async throws {
     try await ServerProcesses.with { servers in
-      try await lose(fork, servers)
+      try await StagedLoss.lose(fork, servers)
       if isAdmissionLate {
         await servers.kill(2)
         for _ in 1...2 {
@@ -119,7 +40,7 @@ import Testing
           try await servers.start(1)
           try await expectBothWrites(servers)
         }
-        try await startImage(fork, servers)
+        try await StagedLoss.startImage(fork, servers)
       } else {
         try await servers.start(1)
       }
@@ -132,9 +53,40 @@ import Testing
     }
   }
 
+  @Test("A committed write that the leader's snapshot lacks is kept, although no voter admits a loss") func unseenLoss() async throws {
+    try await ServerProcesses.with { servers in
+      try await StagedLoss.lose(.snapshot, servers)
+      try await StagedLoss.compact(at: 2, servers)
+      // A power failure makes node 1 forget what node 2 has acknowledged in the last second.
+      var log = try WriteAheadLog(directory: servers.data(of: 1).path, node: 1)
+      var identity = try StorageIdentity(decoding: log.metadata)
+      identity.forget(2)
+      try log.saveMetadata(identity.encoded, mustSync: true)
+      log.close()
+      try await servers.start(1)
+      try await servers.retryUntilOK(1, "keys/second")
+      try await eventually("every voter's answer") { try await copies(servers).allSatisfy(\.copy.waitsFor.isEmpty) }
+      #expect(try await copies(servers).map { $0.copy.conflict && $0.copy.lostState.isEmpty } == [true])
+      try await expectBothWrites(servers)
+    }
+  }
+
+  @Test("The recordings of a node that has started over replay") func recordings() async throws {
+    try await ServerProcesses.with { servers in
+      try await StagedLoss.lose(.committed, servers)
+      await servers.kill(2)
+      try await servers.start(1)
+      try await expectBothWrites(servers)
+      try #require(servers.log(of: 1).contains("this node sets its data aside"))
+      for node in [1, 3] { await servers.kill(node) }
+      let report = try MergeReport(checking: [1, 3].map { servers.data(of: $0).path })
+      #expect(report.agrees, "\(report.problems)")
+    }
+  }
+
   @Test("A copy outlasts the removal of a silent voter, starts no node, and can be deleted at any time") func silentVoter() async throws {
     try await ServerProcesses.with { servers in
-      try await lose(.snapshot, servers)
+      try await StagedLoss.lose(.snapshot, servers)
       await servers.kill(2)
       try await servers.start(1)
       try await eventually("the removal") { try await servers.request("DELETE", 3, "members/2").status == 404 }
@@ -155,19 +107,20 @@ import Testing
   @Test("A node that has only fallen behind keeps serving") func nothingLost() async throws {
     try await ServerProcesses.with { servers in
       await servers.use(["--log-bytes", "1024"])
-      try await foundAndTakeImage(servers)
+      try await StagedLoss.foundAndTakeImage(servers)
       try await servers.start(1...2)
       try await servers.leader(of: 1...2)
       for node in 1...2 { await servers.kill(node) }
-      try putImageInPlace(servers)
+      try StagedLoss.putImageInPlace(servers)
       try await servers.start(2...3)
       try await servers.leader(of: 2...3)
       for node in [2, 3, 2, 3] { try await servers.retryUntilOK(node, "leader/\(node)", put: "") }
-      try await compact(at: 3, servers)
+      try await StagedLoss.compact(at: 3, servers)
       for isFirstStart in [true, false] {
         try await servers.start(1)
         if isFirstStart { #expect(try await servers.exitStatus(of: 2) == 65) }
         for node in [1, 3] { try await servers.retryUntilOK(node, "keys/key", put: "value") }
+        #expect(try await !copies(servers).contains { $0.copy.conflict || $0.copy.unconfirmed == true })
         #expect(try await servers.stop(1) == 0)
       }
     }
@@ -207,7 +160,7 @@ import Testing
 
   @Test("An admission that release 0.12 has stored sets the log aside") func storedAdmission() async throws {
     try await ServerProcesses.with { servers in
-      try await foundAndTakeImage(servers)
+      try await StagedLoss.foundAndTakeImage(servers)
       var log = try WriteAheadLog(directory: servers.data(of: 1).path, node: 1)
       var identity = try StorageIdentity(decoding: log.metadata)
       identity.pendingAdmission = 2

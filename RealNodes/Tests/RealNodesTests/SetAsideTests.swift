@@ -20,8 +20,9 @@ import Testing
   /// Gives node 1 of five a leader's snapshot, and then the answers of all voters but node 2.
   private func installSnapshot(at index: LogIndex, of leader: NodeID, term: Term, in node: ServerNodes.Node) async throws {
     var offer = Message(kind: .snapshot, to: 1, from: leader, term: term)
-    let header = await node.state.cluster.snapshotHeader
-    offer.snapshot = Snapshot(data: header, confState: ConfState(voters: [1, 2, 3, 4, 5]), index: index, term: term)
+    var cluster = await node.state.cluster
+    cluster.terms = TermHistory()
+    offer.snapshot = Snapshot(data: cluster.snapshotHeader, confState: ConfState(voters: [1, 2, 3, 4, 5]), index: index, term: term)
     offer.fastPath = true
     await node.handle(.messages([offer]))
     try await eventually("the snapshot") { await node.state.appliedIndex == index }

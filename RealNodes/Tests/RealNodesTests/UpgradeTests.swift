@@ -32,11 +32,11 @@ import Testing
   }
 
   @Test(
-    "A node refuses a peer of 0.9 or earlier, whoever calls, and says how to upgrade",
-    // The credentials of 0.9 and of 0.3. Release 0.2 has none.
-    arguments: ["1:1:1:1:0:0:0:0:0:0:5:2:0", "1:1:1:1:0:0:0:0:0:0:1", nil])
+    "A node refuses a peer of 0.12 or earlier, whoever calls, and says how to upgrade",
+    // The credentials of 0.12, of 0.9 and of 0.3. Release 0.2 has none.
+    arguments: ["1:1:1:1:0:0:0:0:0:0:6:2:0:0:0", "1:1:1:1:0:0:0:0:0:0:5:2:0", "1:1:1:1:0:0:0:0:0:0:1", nil])
   func unsupportedPeer(credentials: String?) async throws {
-    let advice = "upgrade every node to 0.12 first, or stop the whole cluster and restart it with this release"
+    let advice = "upgrade every node to 0.13 first, or stop the whole cluster and restart it with this release"
     let servers = try ServerNodes()
     let node = try await servers.start(1, members: 1...2)
     let old = try TCPTransport(node: 2, address: servers.address(of: 2), logger: LogLines().logger)

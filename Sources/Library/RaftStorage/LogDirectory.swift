@@ -74,12 +74,12 @@ final class LogDirectory: @unchecked Sendable {
   private static func isLeftByNode(_ name: String, in path: String) -> Bool {
     if name == "lock" || name == SetAsideFolder.name || name.hasSuffix(SnapshotFile.suffix) { return true }
     // A crash while the first log is created leaves `log.new`.
-    return name.hasPrefix("log") && name != "log.new" && isLog("\(path)/\(name)")
+    return name.hasPrefix("log") && name != "log.new" && isLog(try? LogFile(reading: "\(path)/\(name)"))
   }
 
-  static func isLog(_ filePath: String) -> Bool {
+  static func isLog(_ file: LogFile?) -> Bool {
     let opening: [UInt8] = Array(LogFormat.opening.utf8)
-    return (try? LogFile(reading: filePath).read(at: 0, count: opening.count)) == opening
+    return (try? file?.read(at: 0, count: opening.count)) == opening
   }
 
   func release() { lock.release() }
@@ -248,8 +248,14 @@ final class LogDirectory: @unchecked Sendable {
   }
 
   /// The entries of a directory, or none if it cannot be read.
-  static func names(in path: String) -> [String] {
-    guard let listing = opendir(path) else { return [] }
+  static func names(in path: String) -> [String] { (try? readNames(in: path)) ?? [] }
+
+  /// The entries of a directory, or none if it does not exist.
+  static func readNames(in path: String) throws(SystemError) -> [String] {
+    guard let listing = opendir(path) else {
+      if errno == ENOENT || errno == ENOTDIR { return [] }
+      throw SystemError("open", path)
+    }
     defer { closedir(listing) }
     var names: [String] = []
     while let entry: UnsafeMutablePointer<dirent> = readdir(listing) {

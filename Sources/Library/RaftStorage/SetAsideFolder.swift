@@ -22,10 +22,17 @@ package struct SetAsideFolder: Sendable {
   /// Where a copy is while it is being made or deleted.
   private var unfinishedPath: String { "\(path)/unfinished" }
 
-  /// Whether the directory holds a ``WriteAheadLog``. A custom storage's files cannot be set aside.
-  package var isBesideLog: Bool { LogDirectory.isLog("\(directory)/log") }
-
   package init(in directory: String) { self.directory = directory }
+
+  /// Whether the directory holds a ``WriteAheadLog``. A custom storage's files cannot be set aside.
+  package func isBesideLog() throws(SystemError) -> Bool { LogDirectory.isLog(try Self.openIfReadable("\(directory)/log")) }
+
+  private static func openIfReadable(_ path: String) throws(SystemError) -> LogFile? {
+    do { return try LogFile(reading: path) } catch {
+      if error.isShortage { throw error }
+      return nil
+    }
+  }
 
   /// The log in a directory that was set aside, or nil for any other directory.
   static func log(in directory: String) -> (path: String, byteCount: Int)? {
@@ -37,11 +44,11 @@ package struct SetAsideFolder: Sendable {
 
   package func path(of number: Int) -> String { "\(path)/\(number)" }
 
-  /// The note of each copy. It is empty if it cannot be read.
-  package func notes() -> [Int: [UInt8]] {
+  /// The note of each copy. It is empty if it is missing or damaged.
+  package func notes() throws(SystemError) -> [Int: [UInt8]] {
     var notes: [Int: [UInt8]] = [:]
-    for number in LogDirectory.names(in: path).compactMap({ UInt32($0) }).map({ Int($0) }) {
-      let file: LogFile? = try? LogFile(reading: "\(path(of: number))/\(Self.noteName)")
+    for number in try LogDirectory.readNames(in: path).compactMap({ UInt32($0) }).map({ Int($0) }) {
+      let file: LogFile? = try Self.openIfReadable("\(path(of: number))/\(Self.noteName)")
       notes[number] = file.flatMap { try? $0.read(at: 0, count: $0.byteCount) } ?? []
     }
     return notes
@@ -62,11 +69,32 @@ package struct SetAsideFolder: Sendable {
   }
 
   /// Whether the copy at `copyPath` has a hard link to the current log, or to the file of its `snapshot`.
-  package func sharesFiles(copy copyPath: String, snapshot: SnapshotFile?) -> Bool {
+  package func sharesFiles(copy copyPath: String, snapshot: SnapshotFile?) throws(SystemError) -> Bool {
     let live: [UInt64] = ["log", "log.previous", snapshot?.name].compactMap(\.self).compactMap {
       FinishedFileStamp("\(directory)/\($0)")?.inode
     }
-    return LogDirectory.names(in: copyPath).compactMap { FinishedFileStamp("\(copyPath)/\($0)")?.inode }.contains(where: live.contains)
+    return try files(ofCopy: copyPath).contains { live.contains($0.inode) }
+  }
+
+  /// The size of the copies' files. A file that several copies share counts once.
+  package func byteCount(ofCopies copyPaths: [String]) throws(SystemError) -> Int {
+    var sizes: [UInt64: Int] = [:]
+    for copyPath in copyPaths {
+      for file in try files(ofCopy: copyPath) { sizes[file.inode] = file.byteCount }
+    }
+    return sizes.values.reduce(0, +)
+  }
+
+  /// A copy that an operator has made unreadable must not stop the node, so it counts as empty.
+  private func files(ofCopy copyPath: String) throws(SystemError) -> [FinishedFileStamp] {
+    do {
+      return try LogDirectory.readNames(in: copyPath).filter { $0 != "." && $0 != ".." }.compactMap {
+        FinishedFileStamp("\(copyPath)/\($0)")
+      }
+    } catch {
+      if error.isShortage { throw error }
+      return []
+    }
   }
 
   package func replaceNote(of number: Int, by note: [UInt8]) throws(SystemError) { try write(note, in: path(of: number)) }
@@ -75,7 +103,6 @@ package struct SetAsideFolder: Sendable {
     removeUnfinished()
     try LogFile.move(path(of: number), to: unfinishedPath)
     removeUnfinished()
-    rmdir(path)
   }
 
   /// Links a file into the new copy, or copies it if the file system has no hard links.
@@ -97,10 +124,12 @@ package struct SetAsideFolder: Sendable {
     try LogDirectory.sync(directory: copyPath, .system)
   }
 
-  private func removeUnfinished() {
+  /// Finishes a deletion that was interrupted, or removes a copy that was never completed.
+  package func removeUnfinished() {
     for name in LogDirectory.names(in: unfinishedPath) where name != "." && name != ".." {
       LogFile.removeGradually("\(unfinishedPath)/\(name)")
     }
-    rmdir(unfinishedPath)
+    // The second call succeeds only if no copy is left.
+    if rmdir(unfinishedPath) == 0 { rmdir(path) }
   }
 }

@@ -24,6 +24,8 @@ public struct SystemError: Error, Hashable, Sendable, CustomStringConvertible {
   }
 
   var isMissingFile: Bool { number == ENOENT }
+  /// Whether the process has run out of file descriptors or memory, which says nothing about the file.
+  var isShortage: Bool { [EMFILE, ENFILE, ENOMEM].contains(number) }
 
   /// The error in one line.
   public var description: String { "\(call) \(path): \(String(cString: strerror(number)))" }

@@ -97,7 +97,7 @@ import Testing
     try file.verify(in: folder.path(of: 1))
     copy.close()
     #expect(throws: LogFileError.self) { try WriteAheadLog(directory: folder.path(of: 1), node: 1) }
-    #expect(folder.notes() == [1: [42]])
+    #expect(try folder.notes() == [1: [42]])
     try folder.remove(1)
     log.close()
     #expect(try contents().keys.sorted() == ["lock", "log"])

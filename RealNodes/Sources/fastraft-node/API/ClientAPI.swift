@@ -12,6 +12,7 @@ struct ClientAPI {
     var waitsFor: [UInt64]
     var lostState: [UInt64]
     var conflict: Bool
+    var unconfirmed: Bool
 
     init(_ copy: SetAsideCopy) {
       path = copy.path
@@ -20,6 +21,7 @@ struct ClientAPI {
       waitsFor = copy.awaitedVoters.map(\.value)
       lostState = copy.votersWithLostState.sorted().map(\.value)
       conflict = copy.hasConflict
+      unconfirmed = copy.isUnconfirmed
     }
   }
 

@@ -5,7 +5,7 @@ import Raft
 /// Connects model nodes as the transport does, and replicates their logs in atomic steps.
 final class ModelNetwork {
   struct Violation: Error, Equatable {
-    enum Kind { case twoHistories, stopped, stalled, lostWrite }
+    enum Kind { case twoHistories, stopped, stalled, lostWrite, diverged, falseAlarm }
 
     let kind: Kind
     let detail: String
@@ -28,8 +28,8 @@ final class ModelNetwork {
 
   /// Who answers a call of `caller`. Every port has two spellings.
   func node(at address: String, calledBy caller: ModelNode? = nil) -> ModelNode? {
-    let port = address.split(separator: ":").last
-    let listeners = nodes.filter { $0.isRunning || $0.owesAdmission }.filter { $0.listening.split(separator: ":").last == port }
+    let port = address.drop { $0 != ":" }
+    let listeners = nodes.filter { ($0.isRunning || $0.owesAdmission) && $0.listening.hasSuffix(port) }
     let image = caller?.isImage == true ? listeners.first(where: \.isImage) : nil
     return image ?? listeners.first { !$0.isImage }
   }
@@ -64,7 +64,9 @@ final class ModelNetwork {
     for node in running where fixes.contains(.copiesGetOwnFiles) { node.directory.replaceFiles() }
   }
 
-  private var summary: [[Int]] { running.map { [$0.directory.log.count, $0.directory.term, $0.callers.count, $0.hearsLeader ? 1 : 0] } }
+  private var summary: [[Int]] {
+    running.map { [$0.directory.log.count, Int($0.directory.term.value), $0.callers.count, $0.hearsLeader ? 1 : 0] }
+  }
 
   func dialAll(from caller: ModelNode) {
     caller.callers = caller.callers.filter { $0.value.node.isRunning }
@@ -127,25 +129,37 @@ final class ModelNetwork {
   }
 
   private func lead(_ node: ModelNode) throws {
-    let supporters = followers(of: node).filter { follower in
-      let isFree = !follower.hearsLeader && follower.directory.log.count <= node.directory.log.count
-      return node.directory.voters.contains(follower.id) && isFree
-    }
     let mayLead = node.directory.voters.contains(node.id) && !node.hearsLeader && node.mayCampaign
+    let supporters = try followers(of: node).filter { follower in
+      guard mayLead, node.directory.voters.contains(follower.id) else { return false }
+      return try node.isLeader ? !follower.hearsLeader : watchingAlarms(of: follower, meeting: node) { try follower.grantsVote(to: node) }
+    }
     guard mayLead, 1 + supporters.count > node.directory.voters.count / 2 else {
       node.isLeader = false
       return
     }
     if !node.isLeader { takeOffice(node) }
     try replicate(from: node)
-    for learner in followers(of: node) where !node.directory.voters.contains(learner.id) {
+    for learner in followers(of: node) where node.isLeader && !node.directory.voters.contains(learner.id) {
       if let address = node.directory.addresses[learner.id] { try commit(.voter(learner.id, address), at: node) }
     }
   }
 
+  /// Throws if `body` makes `node` keep a copy for good, although one of the two logs continues the other.
+  private func watchingAlarms<Value>(of node: ModelNode, meeting peer: ModelNode, _ body: () throws -> Value) throws -> Value {
+    var alarmCount: Int { node.directory.setAside.copies.values.count { $0.hasConflict || $0.isUnconfirmed } }
+    let (formerCount, formerEntries) = (alarmCount, node.directory.entries)
+    let value = try body()
+    if alarmCount > formerCount && zip(formerEntries, peer.directory.entries).allSatisfy(==) {
+      throw Violation(kind: .falseAlarm, detail: "node \(node.id) reports a loss, but agrees with node \(peer.id)")
+    }
+    return value
+  }
+
   private func takeOffice(_ node: ModelNode) {
     node.isLeader = true
-    node.directory.term += 1
+    node.directory.term = followers(of: node).reduce(node.directory.term) { max($0, $1.directory.term) } + 1
+    node.directory.append(.noOp)
     node.directory.history = node.directory.history ?? newHistory()
     if node.directory.generation == 0 { node.directory.append(.generation(UInt64(newHistory()))) }
     if node.directory.origin == nil && fixes.contains(.origins) { node.directory.append(.origin(Origin(isLate: false))) }
@@ -160,19 +174,26 @@ final class ModelNetwork {
     leader.hearsLeader = true
     leader.hasTakenPart = true
     for follower in followers(of: leader) {
-      let conflicts = !leader.directory.log.starts(with: follower.directory.log)
-      let needsSnapshot = leader.directory.log.count - follower.directory.log.count > Self.trailingEntryCount
+      let conflicts = !leader.directory.entries.starts(with: follower.directory.entries)
       let history = follower.directory.history ?? leader.directory.history
       if history != leader.directory.history || (conflicts && history != forkedHistory) {
         let detail = "node \(follower.id) at \(follower.listening) follows \(leader.listening)"
         throw Violation(kind: history == leader.directory.history ? .lostWrite : .twoHistories, detail: detail)
       }
-      if follower.directory.history != nil && (conflicts || needsSnapshot) { follower.giveUpLog(to: leader, bySnapshot: needsSnapshot) }
-      for entry in leader.directory.log.dropFirst(follower.directory.log.count) { follower.apply(entry) }
+      follower.isLeader = false
+      let isBehind = follower.directory.end != leader.directory.end
+      if follower.directory.term <= leader.directory.term && (conflicts || isBehind) {
+        try watchingAlarms(of: follower, meeting: leader) { try follower.catchUp(with: leader) }
+      }
+      if follower.directory.term > leader.directory.term { leader.isLeader = false }
+      guard leader.isLeader else { return }
+      if conflicts && !follower.directory.entries.starts(with: leader.directory.entries) {
+        throw Violation(kind: .diverged, detail: "node \(follower.id) follows node \(leader.id) with another log")
+      }
+      follower.directory.commit(through: leader.directory.commit)
       follower.directory.founders = leader.directory.founders
       follower.directory.history = history
       follower.directory.term = leader.directory.term
-      follower.isLeader = false
       follower.hearsLeader = true
       follower.hasTakenPart = true
       follower.observe(leader)

@@ -6,12 +6,13 @@ import Raft
 enum IdentityFix: CaseIterable {
   case strangersStopNobody, onlyVotersStop, directoriesStay, callersAnswer, origins, joinersCommit, adoptersReconnect, adoptersWait
   case foundersWait, foundersMayRepeatInit, dataIsSetAside, copiesAwaitEveryVoter, admissionsKeepCopies, stoppedNodesAnswer
-  case everyLeaderGetsCopy, copiesGetOwnFiles
+  case everyLeaderGetsCopy, copiesGetOwnFiles, conflictsAreNoticed, snapshotsAreCompared
 }
 
-/// A node's directory. Every entry of its log is committed and applied.
+/// A node's directory. Every entry of its log has been committed, although the node may not know that of its last writes.
 struct ModelDirectory {
-  enum Entry: Equatable {
+  enum Entry: Hashable {
+    case noOp
     case founder(NodeID, String)
     case learner(NodeID, String)
     case voter(NodeID, String)
@@ -25,14 +26,17 @@ struct ModelDirectory {
   var founders = ""
   /// Which founding, restore or copy the log descends from. Only the test knows this.
   var history: Int?
-  var term = 1
+  var term: Term = 1
+  /// The whole log, including the part that the node has compacted.
   private(set) var log: [Entry] = []
+  /// The same as Raft sees it.
+  private(set) var entries: [Raft.Entry] = []
+  private(set) var commit: LogIndex = 0
   private(set) var setAside = SetAsideLedger()
   /// The logs that were set aside, by their numbers in the ledger.
   private(set) var copies: [Int: [Entry]] = [:]
   /// The copies that have hard links to the log.
   private var sharingCopies: Set<Int> = []
-  private var replacementCount: UInt64 = 0
   private(set) var addresses: [NodeID: String] = [:]
   private(set) var voters: Set<NodeID> = []
   private(set) var origin: Origin?
@@ -56,15 +60,30 @@ struct ModelDirectory {
     return directory
   }
 
-  /// Only a replacement can shorten a log, so it takes the place of a new term.
-  var watermark: Watermark { Watermark(term: replacementCount + 1, index: LogIndex(log.count)) }
+  var end: EntryPosition { position(at: LogIndex(entries.count)) }
+  var watermark: Watermark { Watermark(term: term.value, index: end.index) }
+  var compactedIndex: LogIndex { min(LogIndex(max(entries.count - ModelNetwork.trailingEntryCount, 0)), commit) }
+
+  func position(at index: LogIndex) -> EntryPosition { index == 0 ? EntryPosition(term: 0, index: 0) : entries[Int(index) - 1].position }
+
+  /// What the node has left of its log after compaction.
+  var storage: MemoryStorage {
+    get throws {
+      let snapshot = Snapshot(index: compactedIndex, term: position(at: compactedIndex).term)
+      var storage = MemoryStorage(snapshot: snapshot, hardState: HardState(term: term, commit: commit))
+      try storage.append(Array(entries[Int(compactedIndex)...]))
+      return storage
+    }
+  }
+
+  var terms: TermHistory { entries.prefix(Int(commit)).reduce(into: TermHistory()) { $0.add($1) } }
 
   var storageID: UInt64 { identity.credentials(for: 1).sender.storageID }
 
   func holds(_ entry: Entry) -> Bool { log.contains(entry) || copies.values.contains { $0.contains(entry) } }
 
   mutating func record(_ event: SetAsideLedger.Event) {
-    setAside.handle(event, end: EntryPosition(term: 1, index: LogIndex(log.count))) { "\($0)" }
+    setAside.handle(event, end: end) { "\($0)" }
     sharingCopies = Set(setAside.copies.keys.filter { copies[$0] == nil || sharingCopies.contains($0) })
     copies = Dictionary(uniqueKeysWithValues: setAside.copies.keys.map { ($0, copies[$0] ?? log) })
   }
@@ -84,15 +103,23 @@ struct ModelDirectory {
     setAside.copies = setAside.copies.mapValues { SetAsideCopy(path: $0.path, note: $0.note) }
   }
 
-  mutating func clearLog() {
-    replacementCount += 1
-    log = []
-    addresses = [:]
-    voters = []
+  /// A follower learns of a commit after the client does, and does not sync its commit index.
+  mutating func forgetLastCommit() { if case .write? = log.last { commit = end.index - 1 } }
+
+  mutating func commit(through index: LogIndex) { commit = max(commit, min(index, end.index)) }
+
+  mutating func truncate(to index: LogIndex) {
+    let kept = zip(log, entries).prefix(Int(index))
+    (log, entries, addresses, voters, commit) = ([], [], [:], [], 0)
+    for (entry, stored) in kept { append(entry, term: stored.term) }
   }
 
-  mutating func append(_ entry: Entry) {
+  /// Appends and commits an entry, by default in the node's own term.
+  mutating func append(_ entry: Entry, term: Term? = nil) {
     log.append(entry)
+    commit = LogIndex(log.count)
+    let data = entry == .noOp ? [] : RequestID(session: UInt64(truncatingIfNeeded: entry.hashValue), number: 0).bytes
+    entries.append(Raft.Entry(term: term ?? self.term, index: commit, data: data))
     switch entry {
     case .founder(let id, let address), .voter(let id, let address):
       addresses[id] = address
@@ -103,7 +130,7 @@ struct ModelDirectory {
       voters.remove(id)
     case .origin(let chosen): origin = chosen
     case .generation(let chosen): generation = chosen
-    case .write: break
+    case .write, .noOp: break
     }
   }
 }
@@ -131,7 +158,7 @@ final class ModelNode {
   var owesAdmission = false
   var answeredFounders: Set<NodeID> = []
   private(set) var stopVerdict: IdentityCheck.Verdict?
-  private let fixes: Set<IdentityFix>
+  let fixes: Set<IdentityFix>
   private var joinedCluster = ClusterID(name: "test", founders: "")
   private(set) var joinedOrigin: Origin?
   private var evidence: [NodeID: AddressEvidence] = [:]
@@ -222,18 +249,6 @@ final class ModelNode {
     if isRecorded { directory.record(.admission(peer)) }
   }
 
-  /// Gives up this node's log for that of `leader`. A snapshot does not show whether the two conflict.
-  func giveUpLog(to leader: ModelNode, bySnapshot: Bool) {
-    let voters = fixes.contains(.copiesAwaitEveryVoter) ? directory.voters.subtracting([id]) : [leader.id]
-    let oldest = fixes.contains(.everyLeaderGetsCopy) ? nil : directory.setAside.oldestFirst.first?.leader
-    let replacer = oldest ?? SetAsideCopy.Leader(term: Term(UInt64(leader.directory.term)), id: leader.id)
-    if fixes.contains(.dataIsSetAside) {
-      directory.record(bySnapshot ? .replacement(by: replacer, voters: voters) : .conflict(voters: voters))
-    }
-    if bySnapshot { directory.replaceFiles() }
-    if !leader.directory.log.starts(with: directory.log) { directory.clearLog() }
-  }
-
   func hearAnswer(of peer: ModelNode) {
     answeredFounders.insert(peer.id)
     if directory.setAside.awaitedVoters.contains(peer.id) { directory.record(.answer(peer.id, copies: Array(directory.copies.keys))) }
@@ -246,8 +261,8 @@ final class ModelNode {
     _ = directory.identity.observe(response)
   }
 
-  func apply(_ entry: ModelDirectory.Entry) {
-    directory.append(entry)
+  func apply(_ entry: ModelDirectory.Entry, term: Term? = nil) {
+    directory.append(entry, term: term)
     if case .learner(let member, _) = entry { callers[member] = nil }
   }
 

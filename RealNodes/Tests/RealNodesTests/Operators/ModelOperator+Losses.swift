@@ -81,15 +81,73 @@ extension ModelOperator {
     return isWhole && voters == Set(cluster.members.keys) && !cluster.hasTwoProcessesWithOneID
   }
 
-  /// Takes an image of a directory, and then commits a write that the image lacks.
+  /// Takes an image of a directory, and then commits writes that the image lacks.
   private mutating func imageBeforeWrite(of node: ModelNode, in cluster: Cluster) throws -> ModelDirectory {
     let image = node.directory
     if Bool.random(using: &random) { restart(node, in: cluster) }
     try network.settle()
-    guard let leader = cluster.leader else { throw ModelNetwork.Violation(kind: .stalled, detail: "two of three nodes have no leader") }
-    try network.commit(.write(next()), at: leader)
+    try writeSome(in: cluster)
     cluster.members.removeValue(forKey: node.id)?.isRunning = false
     return image
+  }
+
+  /// Commits one write, or so many that the nodes compact the first.
+  private mutating func writeSome(in cluster: Cluster) throws {
+    guard let leader = cluster.leader else { throw ModelNetwork.Violation(kind: .stalled, detail: "two of three nodes have no leader") }
+    for _ in 0..<(Bool.random(using: &random) ? 1 : 2 * ModelNetwork.trailingEntryCount) { try network.commit(.write(next()), at: leader) }
+  }
+
+  /// Lets the nodes that have missed a write go on, for up to three times the length of a compacted log.
+  private mutating func writeSecondHistory(at leader: ModelNode?) throws {
+    guard let leader else { return }
+    for _ in 0..<Int.random(in: 0...3 * ModelNetwork.trailingEntryCount, using: &random) { try network.commit(.write(next()), at: leader) }
+  }
+
+  /// From now on, each member must keep the writes that it has beyond `image`.
+  private func noteLastCopies(beyond image: ModelDirectory, in cluster: Cluster) {
+    for holder in cluster.all {
+      cluster.lastCopies += holder.directory.log.dropFirst(image.log.count).filter { $0 != .noOp }.map { ($0, holder.directory.storageID) }
+    }
+  }
+
+  /// From now on, no logs may conflict. A leader notices a follower's surplus entry only when it writes at that index.
+  private mutating func endFork(of cluster: Cluster) throws {
+    try network.settle()
+    if let leader = cluster.leader { try network.commit(.write(next()), at: leader) }
+    try network.settle()
+    network.forkedHistory = nil
+  }
+
+  /// While one node is down, the others commit some writes and lose power. One disk loses that last second, and the other forgets that
+  /// it was acknowledged, so nobody ever admits a loss. The intact node returns last.
+  mutating func loseLastSecond(of node: ModelNode, in cluster: Cluster) throws -> Bool {
+    guard isWholeTrio(cluster) else { return false }
+    let others = cluster.all.filter { $0 !== node }.shuffled(using: &random)
+    let absent = others[0]
+    let keeper = others[1]
+    absent.isRunning = false
+    // If the lost second includes an election, its term gets two leaders.
+    if Bool.random(using: &random) { try network.settle() }
+    let image = node.directory
+    let memory = keeper.directory.identity
+    try network.settle()
+    try writeSome(in: cluster)
+    keeper.isRunning = false
+    keeper.directory.identity = memory
+    node.directory = image
+    for stopped in [node, absent] { restart(stopped, in: cluster) }
+    try network.settle()
+    try writeSecondHistory(at: cluster.leader)
+    noteLastCopies(beyond: image, in: cluster)
+
+    network.forkedHistory = image.history
+    if Bool.random(using: &random) { cluster.leader?.isRunning = false }
+    restart(keeper, in: cluster)
+    try network.settle()
+    try check(cluster)
+    for stopped in cluster.all where !stopped.isRunning { restart(stopped, in: cluster) }
+    try endFork(of: cluster)
+    return true
   }
 
   /// Starts a node from an image while the others run. They stop it, and one of them later catches up from a snapshot.
@@ -125,17 +183,12 @@ extension ModelOperator {
     let image = try imageBeforeWrite(of: node, in: cluster)
     let realDirectory = network.nodes.last { $0.id == node.id && $0.directory.storageID == image.storageID && !$0.isImage }?.directory
     keeper.isRunning = false
+    if Bool.random(using: &random) { keeper.directory.forgetLastCommit() }
     let rolledBack = network.start(node.id, at: node.listening, members: node.members, directory: image)
     restart(absent, in: cluster)
     try network.settle()
-    if let leader = ([rolledBack] + cluster.all).first(where: { $0.isRunning && $0.isLeader }) {
-      for _ in 0..<Int.random(in: 0...3 * ModelNetwork.trailingEntryCount, using: &random) {
-        try network.commit(.write(next()), at: leader)
-      }
-    }
-    for holder in cluster.all {
-      cluster.lastCopies += holder.directory.log.dropFirst(image.log.count).map { ($0, holder.directory.storageID) }
-    }
+    try writeSecondHistory(at: ([rolledBack] + cluster.all).first { $0.isRunning && $0.isLeader })
+    noteLastCopies(beyond: image, in: cluster)
 
     network.forkedHistory = image.history
     let timing = AdmissionTiming.allCases.randomElement(using: &random)
@@ -159,8 +212,7 @@ extension ModelOperator {
       returned.isRunning = false
       network.cut = []
     }
-    try network.settle()
-    network.forkedHistory = nil
+    try endFork(of: cluster)
     try check(cluster)
     if try remove(node.id, from: cluster) { try add(NodeID(next()), to: cluster, byAlias: false) }
     return true
@@ -190,6 +242,7 @@ extension ModelOperator {
     try network.commit(write, at: leader)
     cluster.lastCopies.append((write, keeper.directory.storageID))
     for node in cluster.all { node.isRunning = false }
+    if Bool.random(using: &random) { cluster.members[keeper.id]?.directory.forgetLastCommit() }
     for node in [leader, silent] { cluster.members[node.id] = nil }
 
     network.forkedHistory = image.history
@@ -203,8 +256,7 @@ extension ModelOperator {
     }
     network.cut = []
     if Bool.random(using: &random) { cluster.members[keeper.id]?.hear(Admission.text(by: silent.id, to: keeper.id), from: silent.id) }
-    try network.settle()
-    network.forkedHistory = nil
+    try endFork(of: cluster)
     for node in [silent, leader] { _ = try remove(node.id, from: cluster) }
     return true
   }

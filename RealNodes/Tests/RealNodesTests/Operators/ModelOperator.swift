@@ -11,7 +11,7 @@ struct ModelOperator {
     case addAbsent, startAbsent, image, stopImages, copy, copyAsMove, rehearseAddition
     case storeMovesOfCopies, replaceAll, found, foundAgain, addUsedNode, addToTwoClusters
     case growByMembers, restoreSome, deleteDirectory, renameDirectory, rollBack, rollBackUnseen, initTwice
-    case rollBackSilentVoter, damageLog
+    case rollBackSilentVoter, damageLog, loseLastSecond
   }
 
   final class Cluster {
@@ -101,6 +101,7 @@ struct ModelOperator {
     case .rollBack: return try rollBack(member, in: cluster)
     case .rollBackUnseen: return try rollBackUnseen(member, in: cluster)
     case .rollBackSilentVoter: return try rollBackSilentVoter(in: cluster)
+    case .loseLastSecond: return try loseLastSecond(of: member, in: cluster)
     case .damageLog: for node in cluster.all where node.isRunning { node.directory.damageLog() }
     case .found where clusters.count < 3: try found()
     case .initTwice where clusters.count < 3: try foundWithRepeatedInit()

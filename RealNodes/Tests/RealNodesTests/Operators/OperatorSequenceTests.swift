@@ -8,7 +8,9 @@ import Testing
   private let actionCount = 25
 
   /// A failure names its seed, and the shortest beginning of that seed's sequence that fails.
-  @Test("No sequence merges two histories, loses the last copy of a write, or stops or stalls an intact cluster") func sequences() async {
+  @Test("No sequence merges two histories, loses the last copy of a write, or stops, stalls or alarms an intact cluster") func sequences()
+    async
+  {
     let environment = ProcessInfo.processInfo.environment
     let first = environment["FASTRAFT_FIRST_SEED"].flatMap { UInt64($0) } ?? 1
     let count = environment["FASTRAFT_SEEDS"].flatMap { UInt64($0) } ?? (environment["FASTRAFT_FULL"] == "1" ? 400 : 30)
@@ -31,7 +33,7 @@ import Testing
       (.onlyVotersStop, .stopped), (.directoriesStay, .twoHistories), (.callersAnswer, .stopped), (.foundersWait, .twoHistories),
       (.foundersMayRepeatInit, .stopped), (.dataIsSetAside, .lostWrite), (.copiesAwaitEveryVoter, .lostWrite),
       (.admissionsKeepCopies, .lostWrite), (.stoppedNodesAnswer, .lostWrite), (.everyLeaderGetsCopy, .lostWrite),
-      (.copiesGetOwnFiles, .lostWrite),
+      (.copiesGetOwnFiles, .lostWrite), (.conflictsAreNoticed, .diverged), (.snapshotsAreCompared, .lostWrite),
     ]))
   func withoutFix(fix: IdentityFix, kind: ModelNetwork.Violation.Kind) async {
     for seed in 1...UInt64(1000) {

@@ -4,7 +4,7 @@ import RaftServer
 /// Lets a bare transport play a node. It presents the given credentials, and accepts everyone.
 struct FixedVerifier: PeerVerifier {
   /// The credentials of a new node on the fast track.
-  static let current = "1:1:1:1:0:0:0:0:0:0:6:2:0:0:0"
+  static let current = "1:1:1:1:0:0:0:0:0:0:7:2:0:0:0"
 
   let credentials: String
 

@@ -27,6 +27,7 @@ actor ServerProcesses {
     var waitsFor: [Int]
     var lostState: [Int]
     var conflict: Bool
+    var unconfirmed: Bool?
   }
 
   struct Status: Decodable {
@@ -147,6 +148,8 @@ actor ServerProcesses {
     try await eventually("node \(node) exits") { await !isRunning(node) }
     return await removeExited(node)
   }
+
+  func processID(of node: Int) -> pid_t? { processes[node]?.id }
 
   func isRunning(_ node: Int) -> Bool { processes[node]?.isRunning ?? false }
 

@@ -57,9 +57,9 @@
         }
         return (duration, wasAltered)
       }
-      if wasAltered { reportDamageToCopies() }
+      if wasAltered { reportRepair(of: .log) }
       guard isTimed else { return }
-      syncTimer.record(duration: duration)
+      storageMetrics.syncTimer.record(duration: duration)
       lastSyncDuration = duration
       if duration >= electionTimeout * 2 { logger.warning("the disk is slow: a synced write took \(duration.wholeMilliseconds) ms") }
     }

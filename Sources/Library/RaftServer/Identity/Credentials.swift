@@ -48,11 +48,11 @@
       static let restored = Flags(rawValue: 64)
       /// The sender was initialized to join a cluster, and has no entries yet.
       static let joining = Flags(rawValue: 128)
-      /// The sender is a founder that no leader has reached yet. Release 0.12 does not set this flag.
+      /// The sender is a founder that no leader has reached yet.
       static let founding = Flags(rawValue: 256)
     }
 
-    /// The version of the protocol between servers. Release 0.12 has version 6, which lacks ``PeerSignal/entry(_:digest:)``.
+    /// The version of the protocol between servers. It began with release 0.13, and a node refuses any peer with a lower one.
     static let protocolVersion: UInt64 = 7
     private static let wordCount: Int = 15
 

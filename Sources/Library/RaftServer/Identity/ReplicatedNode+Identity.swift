@@ -40,7 +40,9 @@
       // The peer shows the latest reason to its operator, so keep giving the real one while this node stops.
       if let refusal: StartupError = failure as? StartupError { throw refusal }
       if phase == .ended || (failure != nil && !owesAdmission) { throw ServerError.notRunning }
-      guard let credentials = Credentials(text) else { throw PeerRejection.unsupportedRelease(of: peer) }
+      guard let credentials = Credentials(text), credentials.version >= Credentials.protocolVersion else {
+        throw PeerRejection.unsupportedRelease(of: peer)
+      }
       try checkTrack(of: peer, credentials)
       try obey(identityCheck.verdict(on: peer, credentials, isNamed: isNamed), on: peer)
       if failure != nil { throw ServerError.notRunning }
@@ -96,11 +98,6 @@
       runs.peers = runs.peers.filter { identity.peers[$0.key] != nil }
       acceptedPeers = acceptedPeers.filter { identity.peers[$0] != nil }
       acceptedPeers.insert(peer)
-      if credentials.version >= Credentials.protocolVersion {
-        peersThatCompareEntries.insert(peer)
-      } else {
-        peersThatCompareEntries.remove(peer)
-      }
       refusals.connected(to: peer)
     }
 

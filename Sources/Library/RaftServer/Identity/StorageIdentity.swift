@@ -30,7 +30,7 @@
     var pendingAdmission: NodeID?
     /// After this node has cleared its log, it votes only for a log that reaches this far. Such a log has all that the node's old log
     /// shared with the leader's.
-    var voteFloor = Watermark()
+    private(set) var voteFloor = Watermark()
     /// Whether the node's cluster has a generation (see ``GenerationEntry``). The identity is then saved in format 2, which differs only in
     /// its number, so that releases that would skip the generation entry refuse the storage.
     var isRestored: Bool = false
@@ -61,6 +61,17 @@
       runNumber += 1
       runs = runs.suffix(Self.runCountMax - 1) + [Run(id: .random(in: 1 ... .max), start: start)]
       self.stateMachineVersion = stateMachineVersion
+    }
+
+    /// Prepares for catching up from an empty log, after a conflict at `position` of the leader's.
+    mutating func startOver(at position: EntryPosition) {
+      joinIndex = 0
+      voteFloor = Watermark(term: position.term.value, index: position.index)
+    }
+
+    /// Whether `message` asks for a vote that the ``voteFloor`` forbids.
+    func forbidsVote(for message: Message) -> Bool {
+      (message.kind == .vote || message.kind == .preVote) && Watermark(term: message.logTerm.value, index: message.index) < voteFloor
     }
 
     func credentials(for peer: NodeID) -> Credentials {

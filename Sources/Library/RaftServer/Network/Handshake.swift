@@ -61,7 +61,7 @@
     /// The reason for a connection on which only one side uses TLS.
     static let tlsMismatch: String = "only one of the two nodes uses TLS; give every node a certificate, or none"
     private static let upgradeAdvice: String =
-      "upgrade every node to 0.12 first, or stop the whole cluster and restart it with this release"
+      "upgrade every node to 0.13 first, or stop the whole cluster and restart it with this release"
 
     init(_ description: String, presentsCredentials: Bool = false) {
       self.description = description
@@ -69,7 +69,7 @@
     }
 
     static func unsupportedRelease(of peer: NodeID) -> PeerRejection {
-      PeerRejection("node \(peer) runs a release before 0.12; \(upgradeAdvice)")
+      PeerRejection("node \(peer) runs a release before 0.13; \(upgradeAdvice)")
     }
 
     static func missingCredentials(of peer: NodeID) -> PeerRejection {

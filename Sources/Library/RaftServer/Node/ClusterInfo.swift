@@ -13,6 +13,8 @@
     /// Nil unless the cluster was restored from a backup. It is then 0 until a ``GenerationEntry`` has been applied.
     var generation: UInt64?
     var origin: Origin?
+    /// Only a snapshot has this.
+    var terms = TermHistory()
 
     /// What follows the cluster's name in a ``ClusterID``.
     var id: String { generation.flatMap { $0 > 0 ? "\(founders).\(String($0, radix: 16))" : nil } ?? founders }
@@ -25,6 +27,7 @@
       if stateMachineVersion > 0 { parts.append("version=\(stateMachineVersion)") }
       if let generation { parts.append("generation=\(generation)") }
       if let origin { parts.append("origin=\(origin.number)") }
+      parts += terms.starts.map { "term=\($0.text)" }
       return Array(parts.joined(separator: ",").utf8)
     }
 
@@ -45,6 +48,7 @@
         case "version": stateMachineVersion = UInt16(words[1]) ?? 0
         case "generation": generation = UInt64(words[1])
         case "origin": origin = UInt64(words[1]).flatMap { Origin($0) }
+        case "term": terms.add(decoding: words[1])
         default: if let node = NodeID(words[0]) { addresses[node] = words[1] }
         }
       }

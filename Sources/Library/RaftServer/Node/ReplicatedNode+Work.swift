@@ -124,6 +124,7 @@
         // old leader forwarded it to the new leader.
         proposals.abandon(before: entry.term, at: now + config.raft.electionTicks)
       }
+      state.noteTerm(of: entry)
       if entry.kind != .normal { return applyConfChange(entry) }
       if let request = RequestID(prefixOf: entry.data) {
         let answer: Machine.Answer = state.apply(entry)

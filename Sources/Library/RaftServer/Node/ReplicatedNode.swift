@@ -1,6 +1,5 @@
 #if RealNodes
   import Logging
-  import Metrics
   import Raft
   import RaftObservation
   import RaftRecording
@@ -63,7 +62,7 @@
     var leaderDistance = LeaderDistance()
     var roundTripSample: RoundTripSample?
     var metrics: NodeMetrics
-    let syncTimer: Metrics.Timer
+    let storageMetrics: StorageMetrics
     var identity: StorageIdentity
     var runs = ProvisionalRuns()
     var refusals: PeerRefusals
@@ -92,8 +91,6 @@
     var setAsideAt: Int = 0
     /// Whether the node is paused, because it is clearing a log that contradicts the leader's.
     var isStartingOver: Bool = false
-    /// The peers that know ``PeerSignal/entry(_:digest:)``.
-    var peersThatCompareEntries: Set<NodeID> = []
     var isCheckingStorage: Bool = false
     var addressEvidence: [NodeID: AddressEvidence] = [:]
     var ownAddressTest: OwnAddressTest?
@@ -188,7 +185,7 @@
       schedule = SnapshotSchedule(
         thresholdBytes: config.snapshotThresholdBytes, latest: latest, stateByteCount: state.machine.estimatedByteCount)
       metrics = NodeMetrics(node: config.raft.id)
-      syncTimer = Metrics.Timer(label: "raft_sync_duration_seconds", dimensions: [("node", "\(config.raft.id)")])
+      storageMetrics = StorageMetrics(node: config.raft.id)
       refusals = PeerRefusals(lifetimeTicks: 20 * config.raft.electionTicks)
       removalIndex = latest.isEmpty || state.members.names(config.raft.id) ? nil : latest.index
     }
@@ -321,8 +318,7 @@
       // The node may have been a candidate when it adopted an origin.
       let isVote: Bool = message.kind == .voteResponse || message.kind == .preVoteResponse
       if isVote && awaitsFirstEntries { return }
-      let isCampaign: Bool = message.kind == .vote || message.kind == .preVote
-      if isCampaign && Watermark(term: message.logTerm.value, index: message.index) < identity.voteFloor { return }
+      if identity.forbidsVote(for: message) { return }
       do { try node.step(message) } catch { logger.debug("message rejected: \(error)", metadata: ["raft.peer": "\(message.from)"]) }
     }
 

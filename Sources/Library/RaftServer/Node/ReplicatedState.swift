@@ -18,11 +18,15 @@
     init(restoring snapshot: Snapshot, from store: SnapshotStore) throws {
       let reader: ByteReader = try store.reader(of: snapshot)
       cluster = try ClusterInfo(snapshotHeaderIn: reader)
+      cluster.terms.beginIfEmpty(at: snapshot.position)
       machine = try Machine(readingSnapshot: reader)
       (appliedIndex, membershipIndex, members) = (snapshot.index, snapshot.index, snapshot.confState)
     }
 
     func captureSnapshot() -> ByteSource { machine.captureSnapshot().prefixed(with: cluster.snapshotHeader) }
+
+    /// Adds an entry of any kind to the ``TermHistory``, before it is applied.
+    mutating func noteTerm(of entry: Entry) { cluster.terms.add(entry) }
 
     /// Applies the entry's command. The entry's data consists of a request ID followed by the command.
     mutating func apply(_ entry: Entry) -> Machine.Answer {

@@ -13,7 +13,22 @@
 
     func setLogAside(before write: StorageWrite, of leader: SetAsideCopy.Leader) async throws {
       let voters: Set<NodeID> = otherVoters.union(write.snapshot?.confState.voters ?? []).subtracting([config.raft.id])
-      try await updateSetAside(for: .replacement(by: leader, voters: voters))
+      // An append that contradicts a committed entry does not get past the ``ConflictCheck``.
+      var coverage: Coverage = .committedEntries
+      if let snapshot: Snapshot = write.snapshot { coverage = try await self.coverage(by: snapshot) }
+      try await updateSetAside(for: .replacement(by: leader, voters: voters, coverage: coverage))
+    }
+
+    /// The log in memory already has the snapshot, so this compares the one on disk.
+    private func coverage(by snapshot: Snapshot) async throws -> Coverage {
+      try await disk.run { [snapshots, appliedIndex = state.appliedIndex, ownTerms = state.cluster.terms] storage in
+        guard let header: ClusterInfo = try? ClusterInfo(snapshotHeaderIn: snapshots.reader(of: snapshot, isVerified: true)) else {
+          return .unconfirmed
+        }
+        let check: SnapshotCheck<Store> = SnapshotCheck(
+          log: storage, appliedIndex: appliedIndex, ownTerms: ownTerms, snapshot: snapshot.position, leadersTerms: header.terms)
+        return try check.coverage()
+      }
     }
 
     func updateSetAside(for event: SetAsideLedger.Event) async throws {
@@ -23,7 +38,11 @@
 
     /// Reads the copies from the disk, and logs what has changed.
     func reloadSetAside() async throws {
-      let found: SetAsideLedger = try await disk.run { $0.setAsideLedger }
+      let found: SetAsideLedger = try await disk.run { storage in
+        // A broken storage's path may lead to another node's directory.
+        if !storage.isBroken { try storage.setAsideFolder()?.removeUnfinished() }
+        return try storage.setAsideLedger()
+      }
       for (number, copy) in setAside.copies where found.copies[number] == nil { logger.notice("\(copy.path) is deleted") }
       for (number, copy) in found.copies.sorted(by: { $0.key < $1.key }) where copy != setAside.copies[number] {
         if setAside.copies[number]?.end != copy.end { setAsideAt = now }
@@ -31,11 +50,13 @@
         if isNews { logger.log(level: copy.isKept ? .error : .notice, "set aside \(copy)") }
       }
       setAside = found
+      storageMetrics.measure(found)
       schedule.sharesFiles = !found.sharingPaths.isEmpty
     }
 
-    /// Logs which copies the damage to one of the node's own files may have reached.
-    func reportDamageToCopies() {
+    /// Counts the repair of one of the node's own files, and logs which copies the damage may have reached.
+    func reportRepair(of file: StorageMetrics.File) {
+      storageMetrics.countRepair(of: file)
       for path in setAside.sharingPaths { logger.error("\(path) may be damaged too, because it shares files with this node") }
     }
 

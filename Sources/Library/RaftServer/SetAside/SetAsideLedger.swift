@@ -6,8 +6,8 @@
   struct SetAsideLedger: Equatable {
     enum Event {
       /// A leader is about to replace entries or the snapshot.
-      case replacement(by: SetAsideCopy.Leader, voters: Set<NodeID>)
-      /// The same, for a leader whose log proves a loss.
+      case replacement(by: SetAsideCopy.Leader, voters: Set<NodeID>, coverage: Coverage)
+      /// This node is about to clear its log, because a leader's log proves a loss.
       case conflict(voters: Set<NodeID>)
       case admission(NodeID)
       /// A voter has answered a ping that was sent after these copies were made.
@@ -18,6 +18,8 @@
     var copies: [Int: SetAsideCopy] = [:]
     /// The paths of the copies that have a hard link to a file that the node still uses.
     var sharingPaths: [String] = []
+    /// The size of the copies' files.
+    var byteCount: Int = 0
 
     var awaitedVoters: Set<NodeID> { Set(copies.values.flatMap(\.awaited)) }
     var oldestFirst: [SetAsideCopy] { copies.sorted { $0.key < $1.key }.map(\.value) }
@@ -34,11 +36,12 @@
         if end.index > 0 { copies[next] = SetAsideCopy(path: path(next), end: end, awaited: voters) }
       }
       switch event {
-      case .replacement(let leader, let voters):
-        // Only an election can lose a write. A leader has everything that this node has stored since it first replaced something here.
-        if copies.values.contains(where: { $0.leader == leader }) { return }
+      case .replacement(let leader, let voters, let coverage):
+        guard needsCopy(for: leader, coverage: coverage) else { return }
         add(awaiting: voters)
         copies[next]?.leader = leader
+        copies[next]?.hasConflict = coverage == .contradicted
+        copies[next]?.isUnconfirmed = coverage == .unconfirmed
       case .conflict(let voters):
         add(awaiting: voters)
         copies[next]?.hasConflict = true
@@ -49,6 +52,17 @@
       }
       for (number, copy) in copies { copies[number]?.votersWithLostState.formUnion(admitted.intersection(copy.awaited)) }
       copies = copies.filter { $0.value.isKept || !$0.value.awaited.isEmpty }
+    }
+
+    private func needsCopy(for leader: SetAsideCopy.Leader, coverage: Coverage) -> Bool {
+      // Only an election can lose a write. A leader has everything that this node has stored since it first replaced something here.
+      let earlier: [SetAsideCopy] = copies.values.filter { $0.leader == leader }
+      return switch coverage {
+      case .contradicted: !earlier.contains(where: \.hasConflict)
+      case .unconfirmed, .committedEntries: earlier.isEmpty
+      // Such copies hold nothing that the snapshot lacks, so they must not pile up while a voter is silent.
+      case .wholeLog: copies.isEmpty
+      }
     }
   }
 #endif

@@ -36,7 +36,7 @@
           let description: String = "the snapshot file is damaged (\(reason)); the node is writing a new one"
           server.transfers.damage = SnapshotTransfers.Damage(file: file, description: description)
           server.logger.error("\(description)")
-          server.reportDamageToCopies()
+          server.reportRepair(of: .snapshot)
         }
       }
     }

@@ -110,7 +110,7 @@
       if case StorageError.snapshotOutOfDate = error { return }
       schedule.problem = "snapshots fail, so the log keeps growing: \(error)"
       logger.error("could not save a snapshot, will retry: \(error)")
-      if case StorageError.failed(LogFileError.altered) = error { reportDamageToCopies() }
+      if case StorageError.failed(LogFileError.altered) = error { reportRepair(of: .log) }
     }
 
     /// Returns how many entries to retain after compaction, counting back from `index` inclusive. See ``ServerConfig/trailingEntries`` for

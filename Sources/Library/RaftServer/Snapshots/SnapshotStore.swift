@@ -37,11 +37,11 @@
       return writer?.contents.reference ?? inline
     }
 
-    /// Reads the serialized state of a snapshot. A file is verified first.
-    func reader(of snapshot: Snapshot) throws -> ByteReader {
+    /// Reads the serialized state of a snapshot. A file is verified first, unless the caller has just done that.
+    func reader(of snapshot: Snapshot, isVerified: Bool = false) throws -> ByteReader {
       guard let file: SnapshotFile = snapshot.file else { return ByteReader(snapshot.data) }
       guard let directory else { throw StartupError("the snapshot refers to a file, but the storage has no snapshot directory") }
-      try file.verify(in: directory)
+      if !isVerified { try file.verify(in: directory) }
       return ByteReader(count: file.byteCount) { range in
         try self.checkCancellation()
         return try file.read(at: range.lowerBound, count: range.count, in: directory)
