@@ -6,7 +6,7 @@ import Testing
     var keys: [String: String]
     private var etags: [String: String]
 
-    /// Release 0.12 answered a write with the tag of the exact bytes, and the tests read values as text.
+    /// Since release 0.12, a write is answered with the tag of the exact bytes, and the tests read values as text.
     var textTags: [String: String] { etags.mapValues { $0.replacing("-bytes", with: "") } }
   }
 
@@ -112,7 +112,7 @@ import Testing
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort),
       ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort), ("c9aaa4f1", PortBlock.ninthCompatibilityClusterPort),
-      ("52a4ef73", PortBlock.tenthCompatibilityClusterPort),
+      ("52a4ef73", PortBlock.tenthCompatibilityClusterPort), ("322085bb", PortBlock.eleventhCompatibilityClusterPort),
     ])
   func released(commit: String, port: Int) async throws {
     try await ServerProcesses.with(port: port) { servers in
@@ -153,7 +153,7 @@ import Testing
       ("849b64a3", PortBlock.fifthCompatibilityClusterPort, 5...6), ("58aa11c8", PortBlock.sixthCompatibilityClusterPort, 5...6),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort, 5...6),
       ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort, 5...6), ("c9aaa4f1", PortBlock.ninthCompatibilityClusterPort, 5...6),
-      ("52a4ef73", PortBlock.tenthCompatibilityClusterPort, 5...6),
+      ("52a4ef73", PortBlock.tenthCompatibilityClusterPort, 5...6), ("322085bb", PortBlock.eleventhCompatibilityClusterPort, 5...6),
     ])
   func directCommitAndRemovedNodes(commit: String, port: Int, removed: ClosedRange<Int>) async throws {
     try await ServerProcesses.with(founderCount: 4, port: port) { servers in
@@ -194,7 +194,7 @@ import Testing
       ("58aa11c8", PortBlock.sixthCompatibilityClusterPort),
       ("38823c13", PortBlock.seventhCompatibilityClusterPort),
       ("0d19ddc9", PortBlock.eighthCompatibilityClusterPort), ("c9aaa4f1", PortBlock.ninthCompatibilityClusterPort),
-      ("52a4ef73", PortBlock.tenthCompatibilityClusterPort),
+      ("52a4ef73", PortBlock.tenthCompatibilityClusterPort), ("322085bb", PortBlock.eleventhCompatibilityClusterPort),
     ])
   func survivor(commit: String, port: Int) async throws {
     struct ExpectedPair: Decodable {

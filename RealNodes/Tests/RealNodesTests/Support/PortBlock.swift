@@ -24,13 +24,17 @@ enum PortBlock {
   static let ninthCompatibilityClusterPort = 28_260
   /// The same for the two clusters of release 0.12.
   static let tenthCompatibilityClusterPort = 28_280
+  /// The same for the two clusters of release 0.13.
+  static let eleventhCompatibilityClusterPort = 29_080
+  /// The same for the cluster of release 0.13 that has set data aside.
+  static let setAsideClusterPort = 29_100
 
   private static let size = 320
   private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { first in
     [
       compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort, fourthCompatibilityClusterPort,
       fifthCompatibilityClusterPort, sixthCompatibilityClusterPort, seventhCompatibilityClusterPort, eighthCompatibilityClusterPort,
-      ninthCompatibilityClusterPort, tenthCompatibilityClusterPort,
+      ninthCompatibilityClusterPort, tenthCompatibilityClusterPort, eleventhCompatibilityClusterPort, setAsideClusterPort,
     ]
     .allSatisfy { abs(first - $0) >= size }
   }
