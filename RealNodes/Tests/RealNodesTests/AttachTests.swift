@@ -3,7 +3,10 @@ import Platform
 import Testing
 
 /// The `fastraft` executable from the main package. It is built separately, and these tests are skipped without it.
-let fastraft = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../.build/debug/fastraft").standardized
+/// `.ci/run` sets `FASTRAFT_PROGRAM`, because it may run tests that another clone has built.
+let fastraft =
+  ProcessInfo.processInfo.environment["FASTRAFT_PROGRAM"].map { URL(filePath: $0) }
+  ?? URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../../.build/debug/fastraft").standardized
 
 @Suite("fastraft attach", .serialized, .enabled(if: FileManager.default.isExecutableFile(atPath: fastraft.path), "fastraft is not built"))
 struct AttachTests {
