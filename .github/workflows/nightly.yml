@@ -28,6 +28,8 @@ jobs:
           ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
           path: .build-etcd-raft
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The tests of the manual's alerts need promtool. .ci/install leaves it out, because its package also starts a server.
+      - run: apt-get update && apt-get install -y --no-install-recommends prometheus
       # Nothing is cached, so that this job also shows that a new machine builds everything.
       - run: FASTRAFT_ETCD_DATA="$PWD/.build-etcd-raft" .ci/full
 
