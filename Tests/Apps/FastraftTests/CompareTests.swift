@@ -30,13 +30,13 @@ import Testing
 
   @Test("--direct adds two modes") func direct() throws {
     let output = try Fastraft.run(small + ["--direct"]).output
-    #expect(output.contains(/classic +Fast Raft +direct only +recommended +acks +direct\n/))
+    #expect(output.contains(/classic Raft +Fast Raft +direct only +recommended +acks +direct\n/))
   }
 
   @Test("Four modes are shown, and the gain is divided between the mechanisms", arguments: [[], ["--recommended"]])
   func credit(options: [String]) throws {
     let output = try Fastraft.run(small + options).output
-    #expect(output.contains(/classic +Fast Raft +direct only +recommended\n/))
+    #expect(output.contains(/classic Raft +Fast Raft +direct only +recommended\n/))
     #expect(output.contains(/One follower at a time.* Direct commits save 2\d%, and the fast track \d\d% more/))
   }
 
@@ -49,7 +49,7 @@ import Testing
     #expect(text.hasPrefix("The best leader is New York.") && text.contains("save 47% on average: 100 ms instead of 190 ms"))
     #expect(text.contains("\nDirect commits save 47%, and the fast track adds nothing.\n"))
     #expect(text.contains("\nRead the table at line 1, as round trips in milliseconds (it names no unit).\n"))
-    #expect(text.contains(/Lima +classic +={20,} +200 ms/))
+    #expect(text.contains(/Lima +classic Raft +={20,} +200 ms/))
 
     let json = try Fastraft.run(["compare", "--json"] + arguments, in: files.directory).output
     let document = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
@@ -90,9 +90,8 @@ import Testing
       (["--loss", "1,x"], "--loss 1,x: expected percentages from 0 to 50, such as 0,1,5,10"),
       (["--sites", "a,b,c"], "--sites: expected --network too, with a file of round trips"),
       (["--network", "f.csv", "--sites", "a,b"], "--sites a,b: expected 3 to 9 names, separated by commas"),
-      (["--network", "f.csv", "--loss", "5"], "--loss does not apply to a file; expected a built-in network"),
+      (["--network", "f.csv", "--loss", "5"], "--loss does not apply to a file without --sync; expected --sync 0, or a built-in network"),
       (["--sync", "5000"], "--sync 5000.0: expected milliseconds from 0 to 1000"),
-      (["--sync", "2", "--loss", "5"], "--sync cannot be combined with --loss; expected one of them"),
       (["--seeds", "0"], "--seeds 0: expected a number from 1 to 1000"),
     ])
   func badArguments(arguments: [String], error: String) throws {

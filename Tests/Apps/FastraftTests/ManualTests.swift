@@ -45,7 +45,9 @@ import Testing
     let rows = documentation.matches(of: /\| `(.+)` \| (.+) \|/)
     #expect(rows.count > 50)
     for row in rows where !row.output.1.contains("`") && row.output.2.hasSuffix(".") {
-      #expect(text.contains(row.output.1.replacing("\\|", with: "|")) && text.contains(row.output.2), "\(row.output.0)")
+      // The page lists palette commands without their colon.
+      let name = String(row.output.1).replacing("\\|", with: "|").replacing(/^:(?=\w)/, with: "")
+      #expect(text.contains(name) && text.contains(row.output.2), "\(row.output.0)")
     }
   }
 

@@ -25,7 +25,7 @@ import Trials
     let lines = "propose 6 w; settle; cut 2>6; transfer 2; play until committed 3 no-op at 1; propose 6 x; play 500"
     let tuned = try run("nodes=5 learners=1 prevote checkquorum tuned \(yields)", lines).cluster
     #expect(count("x", in: tuned) == 1 && noopCount(tuned) == 2)
-    #expect(count("x", in: try run("nodes=5 learners=1 prevote checkquorum \(Self.unbounded) \(yields)", lines).cluster) == 0)
+    #expect(noopCount(try run("nodes=5 learners=1 prevote checkquorum \(Self.unbounded) \(yields)", lines).cluster) > 2)
   }
 
   /// The milliseconds until S3, 40 ms away, learns that its value is committed while the leader writes 3,600 values a second. Nil after

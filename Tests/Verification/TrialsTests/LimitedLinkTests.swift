@@ -22,7 +22,6 @@ import Trials
     var links = LimitedLinks(bytesPerSecond: 200_000, valueByteCount: load.valueByteCount, clientCount: load.clientCount)
     links.nodeCount = nodeCount
     let own = ratios(links)
-    print("FLOOD", links, own, ratios(links, rules: .release13))
     #expect(own.overall <= 1.1 && own.unansweredCount == 0)
     #expect(ratios(links, rules: .release13).overall > 1.1)
   }
@@ -31,8 +30,7 @@ import Trials
     for seed in Seeds.range(usual: 100, sample: 3) {
       let links = LimitedLinks(seed: seed)
       let own = ratios(links)
-      print("LINKS", seed, own.overall, links)
-      #expect(own.overall <= 1.1 && own.unansweredCount == 0, "seed \(seed): \(links)")
+      #expect(own.overall <= 1.1 && own.unansweredCount == 0, "seed \(seed): \(own.overall) with \(links)")
     }
   }
 

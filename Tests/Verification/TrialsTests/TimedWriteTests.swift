@@ -130,7 +130,6 @@ import Trials
         }
         let ratios = WaitRatios(trials.flatMap { $0.waits(.recommended) }, classic: trials.flatMap { $0.waits(.classic) })
         #expect(ratios.unansweredCount == 0)
-        print("BLOCK", nodeCount, sync, load, ratios)
         worst = max(worst, ratios.overall)
       }
     }
