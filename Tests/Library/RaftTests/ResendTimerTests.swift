@@ -83,6 +83,20 @@ import Testing
     #expect(counts.dropFirst(3) == [0, 0] && counts[0] >= 1)
   }
 
+  @Test("A proposal that expires in a long queue is reported as committed when it is", arguments: [false, true])
+  func late(arrives: Bool) {
+    let content = ContentID(node: 2, incarnation: 1, sequence: 1)
+    var tracker = ProposalTracker(ticksMax: 1)
+    _ = tracker.follow(.fast(content), payload: [7])
+    var ready = Ready()
+    ready.fastOutcomes = [.unknown(content: content, index: 5)]
+    var outcomes = tracker.outcomes(in: ready)
+    ready = Ready()
+    ready.committedEntries = [Entry(term: 1, index: 5, content: arrives ? content : .none)]
+    outcomes += tracker.outcomes(in: ready) + tracker.tick()
+    #expect(outcomes.map(\.1) == [arrives ? .committed(5) : .unknown])
+  }
+
   @Test("A forwarded proposal is not resent") func forward() throws {
     var node = try proposer()
     node.fastProposalsSuspended = true

@@ -35,6 +35,8 @@ public struct ProposalTracker: Sendable {
   }
 
   private var fast: [ContentID: UInt64] = [:]
+  /// The fast proposals that the node has given up on. They may only be late, so the tracker waits for them as long as for any other.
+  private var abandoned: [ContentID: UInt64] = [:]
   /// The proposals that a leader has appended, by index. An index can have several from different terms, and any of them may still commit.
   private var appended: [LogIndex: [Appended]] = [:]
   /// The forwarded proposals whose index is not known yet, by the number in their receipt.
@@ -64,7 +66,7 @@ public struct ProposalTracker: Sendable {
     guard countsAtTicks.count >= ticksMax else { return [] }
     let lastExpired: UInt64 = countsAtTicks.removeFirst()
     if !forgotten.isEmpty { removeForgotten() }
-    var open: [UInt64] = Array(fast.values)
+    var open: [UInt64] = Array(fast.values) + Array(abandoned.values)
     for entries in appended.values { open += entries.map { $0.number } }
     open += forwarded.values.map { $0.number }
     let expired: [UInt64] = open.filter { $0 <= lastExpired }.sorted()
@@ -103,14 +105,20 @@ public struct ProposalTracker: Sendable {
     swap(&outcomes, &known)
     for outcome in ready.fastOutcomes {
       switch outcome {
-      case .committed(let content, let index): end(content, .committed(index), &outcomes)
-      case .unknown(let content, _): end(content, .unknown, &outcomes)
+      case .committed(let content, let index):
+        if let number: UInt64 = fast.removeValue(forKey: content) { outcomes.append((number, .committed(index))) }
+      case .unknown(let content, _): abandoned[content] = fast.removeValue(forKey: content)
       case .reproposed: break
       }
     }
     if let snapshot = ready.snapshot { reportUnknown(through: snapshot.index, &outcomes) }
     if !appended.isEmpty {
       for position in ready.committedEntries.indices { compare(ready.committedEntries[position], &outcomes) }
+    }
+    if !abandoned.isEmpty {
+      for entry in ready.committedEntries {
+        if let number: UInt64 = abandoned.removeValue(forKey: entry.content) { outcomes.append((number, .committed(entry.index))) }
+      }
     }
     if !forgotten.isEmpty { outcomes.removeAll { forgotten.remove($0.0) != nil } }
     return outcomes.count > 1 ? outcomes.sorted { $0.0 < $1.0 } : outcomes
@@ -120,7 +128,7 @@ public struct ProposalTracker: Sendable {
   public mutating func forget(_ number: UInt64) {
     guard number <= count else { return }
     forgotten.insert(number)
-    let trackedCount: Int = fast.count + appended.count + forwarded.count + known.count
+    let trackedCount: Int = fast.count + abandoned.count + appended.count + forwarded.count + known.count
     if 2 * forgotten.count >= trackedCount { removeForgotten() }
   }
 
@@ -133,13 +141,9 @@ public struct ProposalTracker: Sendable {
 
   private mutating func keepOpenProposals(where isKept: (UInt64) -> Bool) {
     fast = fast.filter { isKept($0.value) }
+    abandoned = abandoned.filter { isKept($0.value) }
     appended = appended.mapValues { $0.filter { isKept($0.number) } }.filter { !$0.value.isEmpty }
     forwarded = forwarded.filter { isKept($0.value.number) }
-  }
-
-  /// Adds the outcome of a fast proposal to `outcomes` and stops tracking it, if it is tracked.
-  private mutating func end(_ content: ContentID, _ outcome: ProposalOutcome, _ outcomes: inout [(UInt64, ProposalOutcome)]) {
-    if let number = fast.removeValue(forKey: content) { outcomes.append((number, outcome)) }
   }
 
   /// Reports an unknown outcome for every proposal that a snapshot may include, because a snapshot doesn't record which entries it
@@ -151,6 +155,8 @@ public struct ProposalTracker: Sendable {
     }
     outcomes += forwarded.values.map { ($0.number, .unknown) }
     forwarded = [:]
+    outcomes += abandoned.values.map { ($0, .unknown) }
+    abandoned = [:]
   }
 
   /// Tracks a forwarded proposal by its index, now that the leader has said where it appended it. `placement.number` is the node's number

@@ -105,7 +105,9 @@ extension RawNode {
     replica.snapshotRequest = SnapshotRequest(node: replica.id, newerThan: index - 1)
     let rejection = RejectedChange(index: index, members: replica.tracker.confState)
     do throws(StorageError) { try storage.store(.rejectedChange(rejection)) } catch {
-      replica.halt("cannot store that the membership change at index \(index) was rejected: \(error)")
+      replica.halt(
+        "cannot store that the membership change at index \(index) was rejected: \(error); restart only with a state machine from before that index"
+      )
     }
   }
 }

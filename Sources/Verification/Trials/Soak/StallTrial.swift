@@ -33,7 +33,9 @@ package struct StallTrial: Sendable {
     settings.syncMicroseconds = draw(.sync, below: 3_000)
     // A value crosses each link once, unless the votes carry it too, and repeat it (rule L4). The busiest link is half full at most.
     let hasFullVotes: Bool = settings.fastPath && !settings.options[.votesByID]
-    let copyCount = UInt64(hasFullVotes ? 2 + settings.limits.fastVoteRepeatsMax : 1)
+    // A proposer that does not yield may lose each index to its own earlier value, and so send every value twice.
+    let attemptCount: Int = settings.fastPath && !settings.yieldsUnderContention ? 2 : 1
+    let copyCount = UInt64(attemptCount * (hasFullVotes ? 2 + settings.limits.fastVoteRepeatsMax : 1))
     settings.linkBytesPerSecond = 2 * copyCount * UInt64(Self.valueByteCount) * 1_000_000 / pause
   }
 
