@@ -50,6 +50,22 @@ import Testing
     #expect(try coverage(of: long + " 2b", commit: 32, compacted: compacted > 0 ? 32 : 0, by: long + " 3 3c") == .contradicted)
   }
 
+  /// Shrunk from seed 282 of the operators' sequences. The follower's log ends just where the leader's begins, so it gets no snapshot.
+  @Test("The history also exposes a second leader of one term that has compacted the probed entry", arguments: ["2 2a", "2 2x"])
+  func compactedProbe(own: String) throws {
+    func check(_ text: String, role: Role) throws -> ConflictCheck {
+      var log = MemoryStorage(snapshot: Snapshot(index: 2, term: 2), hardState: HardState(term: 2, commit: 2))
+      try log.append(entries(text))
+      return ConflictCheck(
+        log: log, terms: history(of: entries(text)), term: 2, softState: SoftState(role: role), storedCommit: 2, commitTerm: 2,
+        appliedIndex: 2)
+    }
+    let follower = try check(own, role: .follower)
+    let verdicts = try check("2 2x 2y", role: .leader).descriptions(ofEntryAt: 2, from: 3, to: 1).map { follower.verdict(on: $0) }
+    let restart = ConflictCheck.Restart(position: EntryPosition(term: 2, index: 2), term: 3)
+    #expect(verdicts == [.noConflict, own == "2 2x" ? .noConflict : .startOver(restart)])
+  }
+
   @Test("A snapshot without a history confirms only entries of its own term") func noHistory() throws {
     #expect(try coverage(of: "2 2a", commit: 2, by: "2 2a 2b 2c", hasHistory: false) == .committedEntries)
     #expect(try coverage(of: "2 2a", commit: 2, by: "2 2a 3 3c", hasHistory: false) == .unconfirmed)

@@ -7,7 +7,7 @@ extension ModelNode {
   private var conflictCheck: ConflictCheck {
     get throws {
       ConflictCheck(
-        log: try directory.storage, term: directory.term,
+        log: try directory.storage, terms: directory.terms, term: directory.term,
         softState: SoftState(leader: hearsLeader ? id : nil, role: isLeader ? .leader : .follower), storedCommit: directory.commit,
         commitTerm: directory.term, appliedIndex: directory.commit)
     }
@@ -31,8 +31,8 @@ extension ModelNode {
       let previous = leader.directory.position(at: index)
       var append = Message(kind: .append, to: id, from: leader.id, term: leader.directory.term, logTerm: previous.term, index: index)
       append.entries = Array(leader.directory.entries[Int(index)...])
-      let description = try leader.conflictCheck.description(ofEntryAt: index, from: leader.id, to: id)
-      if try [description, append].compactMap(\.self).contains(where: startsOver) { return }
+      let descriptions = try leader.conflictCheck.descriptions(ofEntryAt: index, from: leader.id, to: id)
+      if try (descriptions + [append]).contains(where: startsOver) { return }
       if index < directory.commit {
         let response = Message(kind: .appendResponse, to: leader.id, from: id, term: append.term, index: directory.commit)
         if try leader.conflictCheck.verdict(on: response) == .stepDown { leader.isLeader = false }

@@ -20,6 +20,7 @@
     }
 
     let log: MemoryStorage
+    let terms: TermHistory
     let term: Term
     let softState: SoftState
     let storedCommit: LogIndex
@@ -38,12 +39,14 @@
     }
 
     /// Raft compares only the term of the entry before an append. So while a leader looks for the point at which a follower's log
-    /// matches, it also sends this description of its own entry there.
-    func description(ofEntryAt index: LogIndex, from leader: NodeID, to follower: NodeID) -> Message? {
-      guard let entry: Entry = leadersEntry(at: index) else { return nil }
-      var message: Message = PeerSignal.entry(entry.position, digest: entry.digest).message(from: leader, to: follower)
-      message.term = term
-      return message
+    /// matches, it also describes its own entry there. If it has compacted that one, it describes the first entries of that term.
+    func descriptions(ofEntryAt index: LogIndex, from leader: NodeID, to follower: NodeID) -> [Message] {
+      let firstOfTerm: [LogIndex] = terms.start(covering: index)?.digestedIndexes.filter { $0 <= index } ?? []
+      return (log.entry(at: index) == nil ? firstOfTerm : [index]).compactMap { knownEntry(at: $0) }.map { entry in
+        var message: Message = PeerSignal.entry(entry.position, digest: entry.digest).message(from: leader, to: follower)
+        message.term = term
+        return message
+      }
     }
 
     private func conflict(with message: Message) -> EntryPosition? {
@@ -63,11 +66,16 @@
         // An entry from before this node's last commit proves nothing. It may be one that the cluster has rightly discarded.
         return isDeadlocked && message.logTerm >= commitTerm && softState.leader == nil ? previous : nil
       default:
-        guard case .entry(let position, let digest)? = PeerSignal(message), let own: Entry = leadersEntry(at: position.index) else {
-          return nil
-        }
-        return own.term == position.term && own.digest != digest ? position : nil
+        guard case .entry(let position, let digest)? = PeerSignal(message), let own = knownEntry(at: position.index) else { return nil }
+        return own.position == position && own.digest != digest ? position : nil
       }
+    }
+
+    /// An entry of the log, or a compacted one that the ``TermHistory`` has.
+    private func knownEntry(at index: LogIndex) -> (position: EntryPosition, digest: UInt32)? {
+      if let entry: Entry = leadersEntry(at: index) { return (entry.position, entry.digest) }
+      guard index < log.firstIndex(), let start: TermHistory.Start = terms.start(covering: index) else { return nil }
+      return terms.digest(at: index).map { (EntryPosition(term: start.position.term, index: index), $0) }
     }
 
     /// Each founder writes the entries of term 1 for itself, and their bytes may depend on its release.

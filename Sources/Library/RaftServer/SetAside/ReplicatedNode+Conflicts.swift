@@ -7,7 +7,8 @@
     private var conflictCheck: ConflictCheck {
       let status: BasicStatus = node.basicStatus
       return ConflictCheck(
-        log: node.storage, term: status.hardState.term, softState: status.softState, storedCommit: storedCommit, commitTerm: commitTerm,
+        log: node.storage, terms: state.cluster.terms, term: status.hardState.term, softState: status.softState, storedCommit: storedCommit,
+        commitTerm: commitTerm,
         appliedIndex: state.appliedIndex)
     }
 
@@ -34,8 +35,9 @@
       guard node.basicStatus.softState.role == .leader else { return }
       var isProbing: Bool = false
       node.withProgress { if $0 == peer && $1.state == .probe { isProbing = true } }
-      guard isProbing, let message: Message = conflictCheck.description(ofEntryAt: index, from: config.raft.id, to: peer) else { return }
-      transport.send([message])
+      guard isProbing else { return }
+      let messages: [Message] = conflictCheck.descriptions(ofEntryAt: index, from: config.raft.id, to: peer)
+      if !messages.isEmpty { transport.send(messages) }
     }
 
     private func startOver(_ restart: ConflictCheck.Restart, contradictedBy peer: NodeID) {
