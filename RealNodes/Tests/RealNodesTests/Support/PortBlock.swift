@@ -30,7 +30,10 @@ enum PortBlock {
   static let setAsideClusterPort = 29_100
 
   private static let size = 320
-  private static let firstPorts = stride(from: 10_000, to: 32_000, by: size).filter { first in
+  /// There must be more blocks than suites, because a test that waits for one may hold a thread that the others need. The gap is for the
+  /// default ports of `serve` and `chaos`.
+  private static let firstPorts = (Array(stride(from: 1_200, to: 6_600, by: size)) + stride(from: 8_080, to: 32_000, by: size)).filter {
+    first in
     [
       compatibilityClusterPort, secondCompatibilityClusterPort, thirdCompatibilityClusterPort, fourthCompatibilityClusterPort,
       fifthCompatibilityClusterPort, sixthCompatibilityClusterPort, seventhCompatibilityClusterPort, eighthCompatibilityClusterPort,

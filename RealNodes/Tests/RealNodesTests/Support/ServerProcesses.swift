@@ -61,7 +61,8 @@ actor ServerProcesses {
 
   /// Runs a test with `fastraft-node`, shows the logs if it throws, and cleans up.
   static func with(founderCount: Int = 3, port: Int? = nil, _ body: (ServerProcesses) async throws -> Void) async throws {
-    let servers = try ServerProcesses(.node, founderCount: founderCount, port: port)
+    // Another suite may be using the ports, and needs a thread to finish.
+    let servers = try await onThread { Result { try ServerProcesses(.node, founderCount: founderCount, port: port) } }.get()
     do { try await body(servers) } catch { Issue.record("\(error)\n\(await servers.logs())") }
     await servers.end()
   }
