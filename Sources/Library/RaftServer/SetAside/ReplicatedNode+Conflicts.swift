@@ -14,7 +14,7 @@
 
     /// Acts on the ``ConflictCheck``'s verdict. Returns whether it has consumed the message.
     func interceptConflict(_ message: Message) -> Bool {
-      if message.kind == .appendResponse && !message.reject { describeEntry(at: message.index, to: message.from) }
+      if message.kind == .appendResponse && !message.reject { describeProbedEntry(at: message.index, to: message.from) }
       switch conflictCheck.verdict(on: message) {
       case .noConflict: return false
       case .startOver(let restart): startOver(restart, contradictedBy: message.from)
@@ -28,14 +28,19 @@
     }
 
     func describeProbedEntries(in messages: [Message]) {
-      for message in messages where message.kind == .append { describeEntry(at: message.index, to: message.to) }
+      for message in messages where message.kind == .append { describeProbedEntry(at: message.index, to: message.to) }
+      // Raft ignores a snapshot whose last index and term are in its log, so that is a probe too.
+      for message in messages where message.kind == .snapshot { describeEntry(at: message.snapshot?.index ?? 0, to: message.to) }
     }
 
-    private func describeEntry(at index: LogIndex, to peer: NodeID) {
+    private func describeProbedEntry(at index: LogIndex, to peer: NodeID) {
       guard node.basicStatus.softState.role == .leader else { return }
       var isProbing: Bool = false
       node.withProgress { if $0 == peer && $1.state == .probe { isProbing = true } }
-      guard isProbing else { return }
+      if isProbing { describeEntry(at: index, to: peer) }
+    }
+
+    private func describeEntry(at index: LogIndex, to peer: NodeID) {
       let messages: [Message] = conflictCheck.descriptions(ofEntryAt: index, from: config.raft.id, to: peer)
       if !messages.isEmpty { transport.send(messages) }
     }
