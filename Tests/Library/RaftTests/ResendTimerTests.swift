@@ -83,6 +83,17 @@ import Testing
     #expect(counts.dropFirst(3) == [0, 0] && counts[0] >= 1)
   }
 
+  @Test("A lone writer whose round trip equals the timeout resends only once") func roundTripOfThreeTicks() throws {
+    var node = try proposer()
+    var counts: [Int] = []
+    for value: UInt8 in 1...4 {
+      let contents = try propose([value], at: &node)
+      counts.append(try resends(in: 3, at: &node).count)
+      try commit(contents, data: [[value]], at: &node)
+    }
+    #expect(counts == [1, 0, 0, 0])
+  }
+
   @Test("A proposal that expires in a long queue is reported as committed when it is", arguments: [false, true])
   func late(arrives: Bool) {
     let content = ContentID(node: 2, incarnation: 1, sequence: 1)

@@ -111,7 +111,8 @@ package struct FastProposer: Hashable, Sendable {
   private mutating func noteAnswer(to position: Int) {
     guard isOldestWaiting(position), inFlight[position].lostAt == nil else { return }
     let waitedTicks: Int = inFlight[position].ticks
-    resendTimer?.noteAnswer(after: waitedTicks)
+    let hasSuccessor: Bool = position + 1 < inFlight.count
+    resendTimer?.noteAnswer(after: waitedTicks, hasSuccessor: hasSuccessor)
   }
 
   /// Notes that the proposals in flight were made to an earlier leader.

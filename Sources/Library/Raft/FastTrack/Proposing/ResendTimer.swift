@@ -26,9 +26,10 @@ struct ResendTimer: Hashable, Sendable {
   }
 
   /// Starts the timer again, because the oldest proposal has been answered so many ticks after it was last sent.
-  mutating func noteAnswer(after waitedTicks: Int) {
-    // An answer that follows a copy at once is almost certainly to that copy. What was sent with the original may then be lost too.
-    let wasLost: Bool = hasFired && waitedTicks == 0
+  mutating func noteAnswer(after waitedTicks: Int, hasSuccessor: Bool) {
+    // An answer that follows a copy at once is probably to that copy, so what was sent with the original may be lost too. A lone writer
+    // must not conclude that: if its round trip is as long as the timeout, it would resend every value.
+    let wasLost: Bool = hasFired && waitedTicks == 0 && hasSuccessor
     if !hasFired || wasLost { learnedTimeout = 2 * waitedTicks }
     ticks = 0
     hasFired = false
