@@ -141,7 +141,7 @@ import Testing
       func names(after prefix: String) -> [Substring] {
         text.split(separator: "\n").filter { $0.hasPrefix(prefix) }.map { $0.split(separator: " ")[2] }
       }
-      #expect(names(after: "# HELP") == names(after: "# TYPE") && names(after: "# TYPE").count == 25)
+      #expect(names(after: "# HELP") == names(after: "# TYPE") && names(after: "# TYPE").count == 29)
       #expect(text.contains("raft_refusals_total{node=\"1\",kind=\"vote\"} 0\n"))
       let count = try #require(text.firstMatch(of: #/raft_sync_duration_seconds_count\{node="1"\} ([1-9]\d*)/#)).1
       #expect(text.contains("raft_sync_duration_seconds_bucket{node=\"1\",le=\"+Inf\"} \(count)\n"))

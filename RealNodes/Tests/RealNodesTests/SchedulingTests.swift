@@ -37,7 +37,7 @@ import Testing
   @Test("Only a near leader suspends the fast track, unless that is forced", .hangLimit, arguments: [false, true], [false, true])
   func suspension(isNear: Bool, isForced: Bool) async throws {
     let servers = try ServerNodes { $0.forcesFastTrack = isForced }
-    let (track, isSuspended) = try await servers.start(1).propose(afterRoundTrip: isNear ? .zero : .seconds(1))
+    let (track, isSuspended) = try await servers.start(1, members: 1...5).propose(afterRoundTrip: isNear ? .zero : .seconds(1))
     #expect(isSuspended == (isNear && !isForced) && track.isFast == !isSuspended && track.isDirect == !isSuspended)
     #expect(track.reason == (isForced ? "the fast track is forced" : isNear ? "the leader is near" : "the fast track may save time"))
     try await servers.end()
