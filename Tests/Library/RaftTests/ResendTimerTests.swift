@@ -83,6 +83,31 @@ import Testing
     #expect(counts.dropFirst(3) == [0, 0] && counts[0] >= 1)
   }
 
+  @Test("A lone writer whose round trip equals the timeout resends only once") func roundTripOfThreeTicks() throws {
+    var node = try proposer()
+    var counts: [Int] = []
+    for value: UInt8 in 1...4 {
+      let contents = try propose([value], at: &node)
+      counts.append(try resends(in: 3, at: &node).count)
+      try commit(contents, data: [[value]], at: &node)
+    }
+    #expect(counts == [1, 0, 0, 0])
+  }
+
+  @Test("A proposal that expires in a long queue is reported as committed when it is", arguments: [false, true])
+  func late(arrives: Bool) {
+    let content = ContentID(node: 2, incarnation: 1, sequence: 1)
+    var tracker = ProposalTracker(ticksMax: 1)
+    _ = tracker.follow(.fast(content), payload: [7])
+    var ready = Ready()
+    ready.fastOutcomes = [.unknown(content: content, index: 5)]
+    var outcomes = tracker.outcomes(in: ready)
+    ready = Ready()
+    ready.committedEntries = [Entry(term: 1, index: 5, content: arrives ? content : .none)]
+    outcomes += tracker.outcomes(in: ready) + tracker.tick()
+    #expect(outcomes.map(\.1) == [arrives ? .committed(5) : .unknown])
+  }
+
   @Test("A forwarded proposal is not resent") func forward() throws {
     var node = try proposer()
     node.fastProposalsSuspended = true
