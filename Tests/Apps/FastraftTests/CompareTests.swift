@@ -83,6 +83,19 @@ import Testing
     #expect(try worstRatios(sync: "2").allSatisfy { $0 > 0.8 })
   }
 
+  @Test("A sync time can be combined with loss, which makes the waits longer") func syncWithLoss() throws {
+    let files = try TemporaryFiles()
+    try files.write(Array("A B 1ms\nA C 1ms\nB C 1ms\n".utf8), to: "rtt.txt")
+    func waits(loss: String) throws -> [Double] {
+      let arguments = ["compare", "--network", "rtt.txt", "--sync", "2", "--loss", loss, "--json"]
+      let json = try Fastraft.run(arguments, in: files.directory).output
+      let rows = try #require(try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [[String: Any]])
+      return rows.compactMap { $0["classicMilliseconds"] as? Double }
+    }
+    let (lossless, lossy) = (try waits(loss: "0"), try waits(loss: "10"))
+    #expect(lossless.count == 9 && lossy.count == 9 && zip(lossless, lossy).allSatisfy { $0 < $1 })
+  }
+
   @Test(
     "A bad argument is reported with what was expected",
     arguments: [
