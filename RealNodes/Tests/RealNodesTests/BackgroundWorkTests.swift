@@ -114,7 +114,11 @@ import Testing
   }
 
   @Test("The leader's own clients are served while followers keep its disk busy") func fairness() async throws {
-    let servers = try ServerNodes { ($0.tick, $0.requestTimeoutTicks, $0.raft.electionTicks) = (.milliseconds(50), 1000, 100) }
+    let servers = try ServerNodes {
+      ($0.tick, $0.requestTimeoutTicks, $0.raft.electionTicks) = (.milliseconds(50), 1000, 100)
+      // A proposal that asks for a direct commit would wait for the end of the leader's sync.
+      $0.allowsDirectCommits = false
+    }
     let (leader, follower) = try await servers.startCluster()
     let (node, gate) = (try #require(await servers.nodes[leader]), try #require(await servers.gates[leader]))
     let other = try #require(await servers.nodes[follower])
