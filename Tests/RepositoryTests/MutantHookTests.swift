@@ -10,9 +10,11 @@ import Testing
     for path in try SourceTree.files(below: "Sources/Library/Raft", suffix: ".swift") {
       for hook in try SourceTree.text(path).matches(of: #/contains\(\.(\w+)\)/#) { places[hook.1, default: []].append(path) }
     }
+    // These break a rule of release 0.13, so a second hook makes the node resend forwards as that release did.
+    let resendingForwards: [BrokenRule] = [.wholeBacklogResent, .resentForwardHasNoTerm, .forwardOutlivesLeader]
     for rule in BrokenRule.allCases {
       let found = places["\(rule)"] ?? []
-      #expect(found.count == 1, "\(rule) has hooks in \(found)")
+      #expect(found.count == (resendingForwards.contains(rule) ? 2 : 1), "\(rule) has hooks in \(found)")
     }
   }
 

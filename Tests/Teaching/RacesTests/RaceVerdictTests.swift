@@ -94,7 +94,7 @@ import Testing
 
   @Test func theRaceAndTheResultsAgreeWithASumOfTheWaits() throws {
     var tones: Set<RaceReport.Tone> = []
-    for seed in Seeds.chosen(usual: 200, sample: [1, 2, 6, 14]) {
+    for seed in Seeds.chosen(usual: 200, sample: [1, 2, 6, 10, 14]) {
       let count = seed % 25 == 0 ? 500 : [2, 9, 30, 5, 50, 14, 110][Int(seed % 7)]
       let manner = ["", " at 2-5 every 10", " at 2"][Int(seed % 3)] + (seed % 2 == 0 ? " with crashes" : "")
       var run = try run(seed: seed, "load \(count - 1)" + manner)

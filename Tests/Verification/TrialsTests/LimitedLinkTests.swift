@@ -1,4 +1,5 @@
 import Raft
+import RandomSchedules
 import Runs
 import Simulation
 import TestSupport
@@ -36,7 +37,8 @@ import Trials
 
   @Test("The soak finds a proposer that resends its whole backlog") func soak() throws {
     let mutant = try #require(Mutant.named("wholeBacklogResent"))
-    #expect(MutantTrial.soak(mutant, seedCount: 40, eventCount: 50)?.hasPrefix("never recovers") == true)
+    let failures = (1...UInt64(40)).lazy.compactMap { SoakSeed(seed: $0, eventCount: 50, isRecommended: true, mutants: [mutant]).failure }
+    #expect(failures.first?.description.contains("after a stall") == true)
   }
 
   @Test("The waits return to normal after a stall", arguments: [ComparedMode.classic, .paper, .tuned, .recommended]) func stall(

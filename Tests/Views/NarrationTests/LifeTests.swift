@@ -49,7 +49,7 @@ import Testing
       "nodes=3 recommended move-losers off",
       "propose 2 x; deliver all MsgProp; deliver all MsgApp; crash 1; drop all; campaign 3 with 2; settle")
     run.seek(to: try #require(run.cluster.commits[2]).event)
-    #expect(run.results(0..<1)[0].text.contains("first proposal"))
+    #expect(run.results(0..<1)[0].text.contains("its node goes through the leader"))
   }
 
   @Test("A recovery's longest wait is for a leader") func recovery() throws {
@@ -68,7 +68,8 @@ import Testing
 
   @Test("The wait for an election includes its pre-votes") func preVotes() throws {
     let start = "remove 5; deliver all; propose 3 x; deliver all; crash 1; drop all; restart 1"
-    let life = try life(of: "x", in: run("nodes=5 seed=24910 recommended", start + "; campaign 2 with 3 4; settle"))
+    // With the resends of 0.13, the election is partly on the request's chain of messages, and partly in a pause.
+    let life = try life(of: "x", in: run("nodes=5 seed=24910 recommended rules=0.13", start + "; campaign 2 with 3 4; settle"))
     let request = try #require(life.steps.first { $0.text.contains("asks for pre-votes") })
     let victory = try #require(life.steps.first { $0.text.contains("wins term") })
     #expect(life.waits[try #require(life.longestWait)].microseconds == victory.microseconds - request.microseconds, "\(life.waits)")

@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test func aSavedFileKeepsItsMeaning() throws {
-    let start = "cluster nodes=5 seed=1 fast drop-when-down\ncampaign 1\nwait 125ms\npropose 2 x\ncrash 1\n"
+    let start = "cluster nodes=5 seed=1 fast drop-when-down rules=0.11\ncampaign 1\nwait 125ms\npropose 2 x\ncrash 1\n"
     #expect(try Run.passing(start + "wait 1098ms\nexpect recovered x at 4").eventCount == 64)
     #expect(try Run.passing(start + "settle\npropose 3 y\nsettle\nexpect committed 4 y fast").eventCount == 102)
   }
