@@ -21,8 +21,9 @@
       return switch node.replica.steppingAsideCause {
       case .acknowledgementsFirst: TrackChoice(isFast: false, reason: "a majority answers sooner than a fast quorum")
       case .slowDisk: TrackChoice(isFast: false, reason: "a sync takes longer than a round trip to the leader")
-      case .fewVoters: TrackChoice(isFast: false, reason: "with so few voters, the leader answers as soon as votes could")
-      case nil: TrackChoice(isFast: true, reason: "the fast track may save time")
+      case .fewVoters where !state.members.voters.isEmpty:
+        TrackChoice(isFast: false, reason: "with so few voters, the leader answers as soon as votes could")
+      case .fewVoters, nil: TrackChoice(isFast: true, reason: "the fast track may save time")
       }
     }
 
