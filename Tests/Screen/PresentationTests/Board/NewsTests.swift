@@ -140,11 +140,10 @@ import Testing
   }
 
   @Test func theNoticeOfACommitTakesADelay() throws {
-    // The count of steps depends on the resends of 0.13.
     let driver = ScreenDriver(
-      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=40067 recommended rules=0.13", rules: .current)).run))
+      ClusterScreen(run: Start(newCluster: try ScenarioSettings.parse("cluster seed=40067 recommended", rules: .current)).run))
     driver.type(":isolate 1\n:propose 1 old\n:propose 2 new\n}:reconnect 1>2 1>3\n:step 170\n:heal\n}}}")
-    #expect(driver.picture(150, 45).contains(/9 ?▲ ?10 ?✓/), "\(driver.picture(150, 45))")
+    #expect(driver.picture(150, 45).contains(/9▲~10 11 12✓/), "\(driver.picture(150, 45))")
   }
 
   /// For the cases that depend on an exact schedule, in which the proposer votes too.
